@@ -183,7 +183,7 @@ if(CMAKE_BUILD_TYPE STREQUAL "Debug" AND SCALABLEAPP_BATCHES AND CMAKE_CXX_FLAGS
 endif()
 
 # Each header holds only what its users' layers may include.
-set(sa_common_headers <chrono> <functional> <map> <memory> <optional> <set> <string> <vector> "\"base/json.h\"" ${sa_extern_templates})
+set(sa_common_headers <algorithm> <chrono> <format> <functional> <map> <memory> <optional> <set> <string> <vector> "\"base/json.h\"" ${sa_extern_templates})
 sa_precompile(sa_precompiled -fPIC LINK sa_base Threads::Threads HEADERS ${sa_common_headers})
 sa_precompile(sa_precompiled_plan -fPIC LINK sa_api Threads::Threads HEADERS ${sa_common_headers} "\"plan/tier.h\"")
 if(TARGET sa_precompiled_plan)

@@ -1270,10 +1270,10 @@ spec:
                     minimum: 0
                   failureBoundPermille:
                     description: "Upper bound on the share of runs that would not be `Resilient`, in thousandths, at 95% confidence (Clopper-Pearson, one-sided)."
-                    maximum: 1000
                     type: integer
                     format: int64
                     minimum: 0
+                    maximum: 1000
                   recovered:
                     description: Runs after which the tier recovered.
                     type: integer
@@ -1324,10 +1324,10 @@ spec:
                     minimum: 0
                   failureBoundPermille:
                     description: "Upper bound on the share of runs that would not be `Resilient`, in thousandths, at 95% confidence (Clopper-Pearson, one-sided)."
-                    maximum: 1000
                     type: integer
                     format: int64
                     minimum: 0
+                    maximum: 1000
                   recovered:
                     description: Runs after which the tier recovered.
                     type: integer

@@ -1,7 +1,7 @@
 include(embed.cmake)
 
 # The layers, top to bottom. Each may include only what it names here (and what those name).
-sa_layer(NAME base DIR operator/base)
+sa_layer(NAME base DIR operator/base LINK Boost::headers)
 # Compiled in, not linked: Debian has no static library of either.
 set_source_files_properties(${CMAKE_CURRENT_SOURCE_DIR}/base/log.cpp TARGET_DIRECTORY sa_base
                             PROPERTIES COMPILE_DEFINITIONS "SPDLOG_FMT_EXTERNAL;FMT_HEADER_ONLY")

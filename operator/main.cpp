@@ -53,7 +53,7 @@ void declare(CLI::App& app, plan::GatewaySettings& gateway) {
 
 void declare(CLI::App& app, api::Platform& platform) {
     const char* apiServer = std::getenv("KUBERNETES_SERVICE_HOST");
-    platform = reconcile::detectPlatform(kube::readFile("/etc/resolv.conf").valueOr(""),
+    platform = reconcile::detectPlatform(kube::readFile("/etc/resolv.conf").value_or(""),
                                          apiServer == nullptr ? "" : apiServer);
     app.add_option("--cluster-domain", platform.domain,
                    "DNS domain of the cluster; default: from the pod's search list, else "

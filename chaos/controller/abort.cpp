@@ -1,5 +1,6 @@
 #include "chaos/controller/abort.h"
 
+#include "api/status/chaos_progress.h"
 #include "base/json.h"
 #include "chaos/model/kinds.h"
 
@@ -9,19 +10,19 @@ kube::ApiResult<void> abortRun(kube::Client& client, const kube::ObjectKey& key,
                                const std::string& why, const std::stop_token& stop) {
     base::Json patch{{"metadata", {{"annotations", {{kAbortAnnotation, why}}}}}};
     auto patched = client.patch(kChaosRuns, key, kube::PatchType::MergePatch, patch, stop);
-    return patched ? kube::ApiResult<void>() : base::failWith(patched.error());
+    return patched ? kube::ApiResult<void>() : std::unexpected(patched.error());
 }
 
-Asked abortRuns(kube::Client& client, const std::string& namespace_, const std::string& why,
-                const std::stop_token& stop) {
-    Asked out;
+AbortResult abortRuns(kube::Client& client, const std::string& namespace_, const std::string& why,
+                      const std::stop_token& stop) {
+    AbortResult out;
     auto list = client.list(kChaosRuns, {.namespace_ = namespace_}, stop);
     if (!list) {
         out.problems.push_back("chaosruns: " + list.error().str());
         return out;
     }
     for (const auto& item : list->items) {
-        if (base::textAt(item->json(), "/status/phase") == "Done") {
+        if (api::statusIn<api::ChaosProgress>(item->json()).isDone()) {
             continue;
         }
         const auto& key = item->meta().key;

@@ -10,7 +10,7 @@
 
 namespace chaos {
 
-struct Asked {
+struct AbortResult {
     std::vector<std::string> runs;      // "namespace/name"
     std::vector<std::string> problems;  // the runs that could not be aborted, and why
 };
@@ -19,7 +19,7 @@ struct Asked {
 kube::ApiResult<void> abortRun(kube::Client& client, const kube::ObjectKey& key,
                                const std::string& why, const std::stop_token& stop);
 // Requests the abort of every unfinished run. An empty `namespace_` means all namespaces.
-Asked abortRuns(kube::Client& client, const std::string& namespace_, const std::string& why,
-                const std::stop_token& stop);
+AbortResult abortRuns(kube::Client& client, const std::string& namespace_, const std::string& why,
+                      const std::stop_token& stop);
 
 }  // namespace chaos

@@ -1,22 +1,21 @@
 #include "chaos/controller/experiment_reconciler.h"
 
 #include <algorithm>
+#include <format>
 #include <span>
 
 #include "api/chaos.h"
 #include "api/condition.h"
 #include "api/object.h"
 #include "base/json.h"
-#include "base/lower_case.h"
 #include "base/text.h"
 #include "chaos/controller/after_error.h"
 #include "chaos/controller/run_labels.h"
 #include "chaos/model/kinds.h"
 #include "chaos/model/paused.h"
-#include "chaos/model/restore.h"
-#include "chaos/model/status.h"
 #include "chaos/report/baseline.h"
 #include "chaos/report/findings.h"
+#include "chaos/report/report.h"
 #include "chaos/report/statistics.h"
 #include "runtime/owner.h"
 
@@ -31,11 +30,12 @@ int64_t generationOf(const base::Json& run) {
 }
 
 bool isDone(const base::Json& run) {
-    return textAt(run, "/status/phase") == run::name(run::Phase::Done);
+    return api::statusIn<api::ChaosProgress>(run).isDone();
 }
 
-Restore restoreOfExperiment(const base::Json& experiment) {
-    return restoreOf(experiment, base::at(experiment, "/status/observedGeneration") != nullptr);
+api::Part<Restore> restoreOfExperiment(const base::Json& experiment,
+                                       const ExperimentStatus& stored) {
+    return restoreOf(experiment, *stored.restored, stored.observedGeneration.has_value());
 }
 
 // Why no run of the generation follows after this one.
@@ -44,24 +44,22 @@ struct SeriesEnd {
     std::string why;
 };
 
-std::optional<SeriesEnd> endsSeries(const base::Json& run) {
-    if (!isDone(run)) {
+std::optional<SeriesEnd> endsSeries(const base::Json& run, const run::Status& status) {
+    if (!status.isDone()) {
         return std::nullopt;
     }
     if (auto harm = report::remainingHarm(run); !harm.empty()) {
         return SeriesEnd{"HarmRemains", std::move(harm)};
     }
     auto name = textAt(run, "/metadata/name");
-    const auto& reasons = base::arrayAt(run, "/status/reasons");
-    auto because = reasons.empty() ? "" : ": " + reasons.front().get<std::string>();
-    if (!textAt(run, "/status/aborted").empty() || textAt(run, "/status/reason") == run::kAborted) {
-        return SeriesEnd{kSeriesAborted, "run " + name + " was ended early" + because};
+    auto because = status.reasons.empty() ? "" : ": " + status.firstReason();
+    if (!status.aborted.empty() || status.reason == run::kAborted) {
+        return SeriesEnd{kSeriesAborted, std::format("run {} was ended early{}", name, because)};
     }
-    auto verdict = textAt(run, "/status/verdict");
-    if (base::boolAt(run, "/spec/withoutFault").value_or(false) &&
-        verdict != run::name(run::Verdict::Resilient)) {
-        return SeriesEnd{"ControlFailed",
-                         "control run " + name + " is " + verdict + " without any fault" + because};
+    if (base::boolAt(run, "/spec/withoutFault") == true &&
+        status.verdict != run::Verdict::Resilient) {
+        return SeriesEnd{"ControlFailed", std::format("control run {} is {} without any fault{}",
+                                                      name, api::word(status.verdict), because)};
     }
     return std::nullopt;
 }
@@ -78,79 +76,75 @@ const base::Json* named(const std::vector<base::Json>& runs, const std::string& 
     return found == runs.end() ? nullptr : &*found;
 }
 
-// How many of the generation's runs were started, as far as is written down or to be seen.
-size_t startedOf(const base::Json& experiment, const std::vector<base::Json>& runs) {
+// Returns how many of the generation's runs the status records as started, or exist.
+size_t startedOf(const base::Json& experiment, const ExperimentStatus& stored,
+                 const std::vector<base::Json>& runs) {
     auto all = ordinals(experiment);
-    bool current = base::intAt(experiment, "/status/observedGeneration") ==
-                   base::intAt(experiment, "/metadata/generation");
-    auto known = base::intAt(experiment, "/status/startedRuns").value_or(1);
-    size_t started = current ? static_cast<size_t>(std::max<int64_t>(0, known)) : 0;
+    bool current = stored.observedGeneration == base::intAt(experiment, "/metadata/generation");
+    size_t started =
+        current ? static_cast<size_t>(std::max<int64_t>(0, stored.startedRuns.value_or(1))) : 0;
     while (started < all.size() && named(runs, runName(experiment, all[started])) != nullptr) {
         ++started;
     }
     return started;
 }
 
-// What people have accepted stays; every other set is compared with it.
-void judgeChange(const base::Json& experiment, const std::vector<base::Json>& runs,
-                 int64_t generation, base::Json& status) {
-    auto accepted = base::at(experiment, "/status/accepted") == nullptr
-                        ? base::Json()
-                        : *base::at(experiment, "/status/accepted");
+// Updates the accepted baseline in `status`, and compares any other generation with the baseline.
+void judgeChange(const base::Json& experiment, const ExperimentStatus& stored,
+                 const std::vector<base::Json>& runs, int64_t generation,
+                 ExperimentStatus& status) {
     auto asked = textAt(experiment, "/metadata/annotations/scalableapp.dev~1accept");
-    auto observed = base::intAt(experiment, "/status/observedGeneration").value_or(0);
-    const auto* before = base::at(experiment, "/status/statistics");
+    auto observed = stored.observedGeneration.value_or(0);
+    status.accepted = stored.accepted;
     if (asked == std::to_string(generation)) {
-        accepted = status["statistics"];
-        accepted["generation"] = generation;
-    } else if (before != nullptr && asked == std::to_string(observed) &&
-               base::intAt(accepted, "/generation") != observed) {
-        // The spec was changed before anybody saw that its runs were accepted.
-        accepted = *before;
-        accepted["generation"] = observed;
+        status.accepted = ExperimentBaseline{*status.statistics, generation};
+    } else if (stored.statistics && asked == std::to_string(observed) &&
+               stored.accepted->generation != observed) {
+        // The spec was changed before the controller saw that its runs were accepted.
+        status.accepted = ExperimentBaseline{*stored.statistics, observed};
     }
-    if (!accepted.is_object()) {
+    if (!status.accepted) {
         return;
     }
+    auto& accepted = status.accepted.edit();
     const auto present = report::experimentHash(experiment.value("spec", base::Json::object()));
-    const auto acceptedGeneration = base::intAt(accepted, "/generation");
-    // Empty if nothing says what was accepted. The runs know it even after a new default of a field.
-    auto hash = acceptedGeneration == generation ? present : textAt(accepted, "/experimentHash");
+    // The hash is empty if the accepted experiment is unknown. A retained run has the right hash
+    // even after the default of a field has changed.
+    auto& hash = accepted.experimentHash;
+    if (accepted.generation == generation) {
+        hash = present;
+    }
     for (const auto& run : runs) {
-        if (generationOf(run) == acceptedGeneration) {
+        if (generationOf(run) == accepted.generation) {
             hash = report::experimentHash(run.at("spec"));
         }
     }
-    accepted["experimentHash"] = hash;
-    status["accepted"] = accepted;
-    if (acceptedGeneration != generation) {
-        auto regression =
-            report::regressionOf(accepted, status["statistics"], hash.empty() || hash == present);
-        status["regression"] = std::move(regression);
+    if (accepted.generation != generation) {
+        status.regression = report::regressionOf(accepted.statistics, *status.statistics,
+                                                 hash.empty() || hash == present);
     }
 }
 
-// `last`: the last of those of this generation that were started; empty where people deleted it.
-// `open`: runs that are not started yet.
-api::Condition complete(const base::Json& experiment, const base::Json* last, size_t started,
-                        size_t open) {
-    auto end = last != nullptr && open > 0 ? endsSeries(*last) : std::nullopt;
-    bool done = last != nullptr && isDone(*last) && open == 0;
+// Returns the condition Complete. `last` is the generation's last started run, or null if a user
+// deleted it. `open` is the number of runs that have not started.
+api::Condition complete(const base::Json& experiment, const Restore& restore,
+                        const base::Json* last, size_t started, size_t open) {
+    const auto ofLast = last == nullptr ? run::Status() : api::statusIn<run::Status>(*last);
+    auto end = last != nullptr && open > 0 ? endsSeries(*last, ofLast) : std::nullopt;
+    bool done = last != nullptr && ofLast.isDone() && open == 0;
     auto generation = base::intAt(experiment, "/metadata/generation").value_or(0);
     api::Condition condition{.type = "Complete",
                              .status = done ? api::kTrue : api::kFalse,
-                             .reason = done ? textAt(*last, "/status/reason") : "Running",
+                             .reason = done ? ofLast.reason : "Running",
                              .message = "",
                              .observedGeneration = generation,
                              .lastTransitionTime = ""};
     if (done) {
-        const auto& reasons = base::arrayAt(*last, "/status/reasons");
-        auto notes = base::Json::object();
-        report::putFindingsAndCaveats(*last, notes);
         constexpr size_t kMaxNotesBytes = 8192;
-        condition.message = (reasons.empty() ? "" : reasons.front().get<std::string>()) +
-                            base::cutUtf8(report::notesAfterVerdict(notes), kMaxNotesBytes);
-    } else if ((open > 0 || last == nullptr) && restoreOfExperiment(experiment).holds) {
+        const auto notes =
+            report::notesAfterVerdict(ofLast.findings, report::caveatsOf(*last, ofLast));
+        condition.message = ofLast.firstReason() + base::cutUtf8(notes, kMaxNotesBytes);
+    } else if ((open > 0 || last == nullptr) && restore.holds) {
         condition.reason = kRestored;
         condition.message = restoredMessage(experiment, "chaosexperiment");
     } else if (last == nullptr && started > 0) {
@@ -220,62 +214,49 @@ base::Result<base::Json> runOf(const base::Json& experiment, int64_t ordinal) {
                                     {"spec", spec}});
 }
 
-base::Json experimentStatus(const base::Json& experiment, const std::vector<base::Json>& runs,
-                            base::WallTime now, const std::string& inTheWay) {
+ExperimentStatus experimentStatus(const base::Json& experiment, const std::vector<base::Json>& runs,
+                                  base::WallTime now, const std::string& conflictingRun) {
+    const auto stored = api::statusIn<ExperimentStatus>(experiment);
+    auto generation = base::intAt(experiment, "/metadata/generation").value_or(0);
+    auto started = startedOf(experiment, stored, runs);
+    ExperimentStatus status{.observedGeneration = generation,
+                            .restored = restoreOfExperiment(experiment, stored),
+                            .startedRuns = static_cast<int64_t>(started),
+                            .conditions = stored.conditions};
     const base::Json* last = nullptr;
     const base::Json* judged = nullptr;
-    base::Json counts{{"total", runs.size()},
-                      {"resilient", 0},
-                      {"degraded", 0},
-                      {"failed", 0},
-                      {"inconclusive", 0}};
-    auto generation = base::intAt(experiment, "/metadata/generation").value_or(0);
     std::vector<base::Json> current;
     for (const auto& run : runs) {
-        auto verdict = base::lowerCase(textAt(run, "/status/verdict"));
-        if (auto counted = counts.find(verdict); counted != counts.end()) {
-            *counted = counted->get<int64_t>() + 1;
-            if (judged == nullptr || orderOf(run) > orderOf(*judged)) {
-                judged = &run;
-            }
+        const auto ofRun = api::statusIn<run::Status>(run);
+        status.runs.add(ofRun.verdict);
+        if (ofRun.verdict && (judged == nullptr || orderOf(run) > orderOf(*judged))) {
+            judged = &run;
+            status.lastVerdict = ofRun.verdict;
         }
         if (last == nullptr || orderOf(run) > orderOf(*last)) {
             last = &run;
+            status.lastRun = textAt(run, "/metadata/name");
+            status.lastPhase = ofRun.phase;
         }
         if (generationOf(run) == generation) {
             current.push_back(run);
         }
     }
-    auto started = startedOf(experiment, runs);
+    status.statistics = report::statistics(current);
+    judgeChange(experiment, stored, runs, generation, status);
     auto all = ordinals(experiment);
-    base::Json status{{"observedGeneration", generation},
-                      {"startedRuns", static_cast<int64_t>(started)},
-                      {"statistics", report::toJson(report::statistics(current))}};
-    judgeChange(experiment, runs, generation, status);
-    restoreOfExperiment(experiment).writeTo(status);
-    if (last != nullptr) {
-        status["lastRun"] = textAt(*last, "/metadata/name");
-        auto phase = textAt(*last, "/status/phase");
-        status["lastPhase"] = phase.empty() ? run::name(run::Phase::Pending) : phase;
-    }
-    if (judged != nullptr) {
-        status["lastVerdict"] = textAt(*judged, "/status/verdict");
-    }
-    status["runs"] = counts;
-    auto conditions = api::parseConditions(base::arrayAt(experiment, "/status/conditions"));
     const auto* latest =
         started == 0 ? nullptr : named(runs, runName(experiment, all[started - 1]));
     auto open = all.size() - std::min(started, all.size());
-    auto condition = complete(experiment, latest, started, open);
-    if (!inTheWay.empty()) {
+    auto condition = complete(experiment, *status.restored, latest, started, open);
+    if (!conflictingRun.empty()) {
         condition.reason = kNameTaken;
-        condition.message = "ChaosRun " + inTheWay +
+        condition.message = "ChaosRun " + conflictingRun +
                             " is not of this experiment, and has the name of its next run: wait "
                             "until it is gone, or kubectl delete chaosrun " +
-                            inTheWay;
+                            conflictingRun;
     }
-    api::setCondition(conditions, condition, now);
-    status["conditions"] = api::toJson(conditions);
+    api::setCondition(status.conditions, condition, now);
     return status;
 }
 
@@ -284,18 +265,21 @@ ExperimentReconciler::ExperimentReconciler(kube::Client& client, EventSink event
     : client_(client), events_(std::move(events)), clock_(clock) {}
 
 std::optional<runtime::Outcome> ExperimentReconciler::start(const base::Json& experiment,
+                                                            const ExperimentStatus& stored,
                                                             std::vector<base::Json>& runs,
-                                                            std::string& inTheWay,
+                                                            std::string& conflictingRun,
                                                             const std::stop_token& stop) {
     auto all = ordinals(experiment);
-    auto started = startedOf(experiment, runs);
-    if (started >= all.size() || isPaused(experiment) || restoreOfExperiment(experiment).holds) {
+    auto started = startedOf(experiment, stored, runs);
+    if (started >= all.size() || isPaused(experiment) ||
+        restoreOfExperiment(experiment, stored)->holds) {
         return std::nullopt;
     }
     if (started > 0) {
         const auto* before = named(runs, runName(experiment, all[started - 1]));
         // Deleted by people: they want no more of it. Still on its way: one after the other.
-        if (before == nullptr || !isDone(*before) || endsSeries(*before)) {
+        if (before == nullptr || !isDone(*before) ||
+            endsSeries(*before, api::statusIn<run::Status>(*before))) {
             return std::nullopt;
         }
     }
@@ -312,7 +296,7 @@ std::optional<runtime::Outcome> ExperimentReconciler::start(const base::Json& ex
     if (created.error().is(ErrorKind::AlreadyExists)) {
         // Of a deleted experiment of the same name, which the garbage collector is about to take,
         // or of people's own making.
-        inTheWay = name;
+        conflictingRun = name;
         return std::nullopt;
     }
     return afterError(created.error());
@@ -335,7 +319,7 @@ kube::ApiResult<void> ExperimentReconciler::prune(const base::Json& experiment,
         kube::ObjectKey key{textAt(run, "/metadata/namespace"), textAt(run, "/metadata/name")};
         auto removed = client_.remove(kChaosRuns, key, uid, stop);
         if (!removed && !removed.error().is(ErrorKind::NotFound)) {
-            return base::failWith(removed.error());
+            return std::unexpected(removed.error());
         }
         std::erase_if(runs, [&](const auto& one) { return textAt(one, "/metadata/uid") == uid; });
     }
@@ -366,41 +350,39 @@ runtime::Outcome ExperimentReconciler::reconcile(const kube::ObjectKey& key,
             runs.push_back(std::move(run));
         }
     }
-    std::string inTheWay;
-    if (auto outcome = start(experiment, runs, inTheWay, context.stop)) {
+    const auto stored = api::statusIn<ExperimentStatus>(experiment);
+    std::string conflictingRun;
+    if (auto outcome = start(experiment, stored, runs, conflictingRun, context.stop)) {
         return *outcome;
     }
     if (auto pruned = prune(experiment, runs, context.stop); !pruned) {
         return afterError(pruned.error());
     }
-    auto status = experimentStatus(experiment, runs, clock_.wall(), inTheWay);
-    auto outcome = inTheWay.empty()
+    auto status = experimentStatus(experiment, runs, clock_.wall(), conflictingRun);
+    auto outcome = conflictingRun.empty()
                        ? runtime::Outcome::done()
-                       : runtime::Outcome::retry("ChaosRun " + inTheWay + " is in the way");
-    const auto* before = base::at(experiment, "/status");
-    if (before != nullptr && base::sameJson(*before, status)) {
+                       : runtime::Outcome::retry("ChaosRun " + conflictingRun + " is in the way");
+    if (api::toJson(stored) == api::toJson(status)) {
         return outcome;
     }
     base::Json patch{{"metadata", {{"resourceVersion", (*object)->meta().resourceVersion}}},
-                     {"status", status}};
-    patch["status"].emplace("restored", nullptr);  // removes the record once the label is gone
+                     {"status", api::toJson(status)}};
     auto written = client_.patch(kChaosExperiments, key, kube::PatchType::MergePatch, patch,
                                  context.stop, "status");
     if (!written) {
         return afterError(written.error());
     }
-    tell(experiment, status);
+    reportEarlyEnd(experiment, stored, status);
     return outcome;
 }
 
-// Once, when it becomes known that a series ends before its last run.
-void ExperimentReconciler::tell(const base::Json& experiment, const base::Json& status) {
-    auto before = api::parseConditions(base::arrayAt(experiment, "/status/conditions"));
-    auto after = api::parseConditions(base::arrayAt(status, "/conditions"));
-    const auto* known = api::findCondition(before, "Complete");
-    const auto* now = api::findCondition(after, "Complete");
+void ExperimentReconciler::reportEarlyEnd(const base::Json& experiment,
+                                          const ExperimentStatus& stored,
+                                          const ExperimentStatus& status) {
+    const auto* known = api::findCondition(stored.conditions, "Complete");
+    const auto* now = api::findCondition(status.conditions, "Complete");
     bool early = now != nullptr && now->status == api::kTrue &&
-                 base::intAt(status, "/startedRuns").value_or(0) < std::ssize(ordinals(experiment));
+                 status.startedRuns < std::ssize(ordinals(experiment));
     if (!early || (known != nullptr && *known == *now)) {
         return;
     }

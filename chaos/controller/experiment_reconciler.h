@@ -26,6 +26,7 @@
 #include "base/json_fwd.h"
 #include "base/result.h"
 #include "chaos/controller/event_sink.h"
+#include "chaos/model/experiment_status.h"
 #include "kube/client.h"
 #include "runtime/controller.h"
 
@@ -40,13 +41,16 @@ class ExperimentReconciler {
 
   private:
     // Creates the next run of the current generation, if one is due. Returns an outcome only if the
-    // reconcile must end. Sets `inTheWay` if a run of another owner already has the name.
+    // reconcile must end. Sets `conflictingRun` if a run of another owner already has the name.
     std::optional<runtime::Outcome> start(const base::Json& experiment,
-                                          std::vector<base::Json>& runs, std::string& inTheWay,
-                                          const std::stop_token& stop);
+                                          const ExperimentStatus& stored,
+                                          std::vector<base::Json>& runs,
+                                          std::string& conflictingRun, const std::stop_token& stop);
     kube::ApiResult<void> prune(const base::Json& experiment, std::vector<base::Json>& runs,
                                 const std::stop_token& stop);
-    void tell(const base::Json& experiment, const base::Json& status);  // emits an event
+    // Emits one event when it becomes known that a series ends before its last run.
+    void reportEarlyEnd(const base::Json& experiment, const ExperimentStatus& stored,
+                        const ExperimentStatus& status);
 
     kube::Client& client_;
     EventSink events_;
@@ -65,7 +69,7 @@ std::vector<int64_t> ordinals(const base::Json& experiment);
 // the experiment's status from its `runs`, which may be in any order.
 std::string runName(const base::Json& experiment, int64_t ordinal);
 base::Result<base::Json> runOf(const base::Json& experiment, int64_t ordinal);
-base::Json experimentStatus(const base::Json& experiment, const std::vector<base::Json>& runs,
-                            base::WallTime now, const std::string& inTheWay = "");
+ExperimentStatus experimentStatus(const base::Json& experiment, const std::vector<base::Json>& runs,
+                                  base::WallTime now, const std::string& conflictingRun = "");
 
 }  // namespace chaos

@@ -36,7 +36,7 @@ ApiResult<std::vector<base::Json>> objectsOfApp(kube::Client& client,
         return out;
     }
     if (!list) {
-        return base::failWith(list.error());
+        return std::unexpected(list.error());
     }
     for (const auto& item : list->items) {
         out.push_back(item->json());
@@ -80,7 +80,7 @@ ApiResult<void> nameRoles(kube::Client& client, const run::Run& run,
     auto app = client.get(kScalableApps, {run.namespace_, run.spec.app}, stop);
     if (!app) {
         return app.error().is(ErrorKind::NotFound) ? ApiResult<void>()
-                                                   : base::failWith(app.error());
+                                                   : std::unexpected(app.error());
     }
     auto sets = topology::parseApp((*app)->json()).sets;
     std::erase_if(sets,
@@ -139,19 +139,19 @@ ApiResult<run::Seen> Observer::look(const run::Run& run, const run::Needs& needs
             continue;
         }
         if (auto done = (this->*part)(run, seen, stop); !done) {
-            return base::failWith(done.error());
+            return std::unexpected(done.error());
         }
     }
     // A watch may not show the last kill yet, which would then be repeated and counted twice.
     if (seen.app && wouldKillIntruders(run, seen) && pods_->forget(run)) {
         seen.pods.clear();
         if (auto done = lookAtPods(run, seen, stop); !done) {
-            return base::failWith(done.error());
+            return std::unexpected(done.error());
         }
     }
     for (const auto& node : needs.tenantsOf) {
         if (auto done = lookAtTenants(node, seen, stop); !done) {
-            return base::failWith(done.error());
+            return std::unexpected(done.error());
         }
     }
     // Stamped after the reads: nothing is said to have happened before it was seen.
@@ -170,7 +170,7 @@ ApiResult<void> Observer::lookAtOtherRuns(const run::Run& run, run::Seen& seen,
         list = client_.list(kChaosRuns, {.namespace_ = run.namespace_}, stop);
     }
     if (!list) {
-        return base::failWith(list.error());
+        return std::unexpected(list.error());
     }
     run::Contender self;
     std::vector<run::Contender> others;
@@ -199,7 +199,7 @@ ApiResult<void> Observer::lookAtMaker(const run::Run& run, run::Seen& seen,
                                  {run.namespace_, run.maker.value().name}, stop);
     if (!got) {
         return got.error().is(ErrorKind::NotFound) ? ApiResult<void>()
-                                                   : base::failWith(got.error());
+                                                   : std::unexpected(got.error());
     }
     if ((*got)->meta().deleting) {
         return {};
@@ -214,7 +214,8 @@ ApiResult<void> Observer::lookAtMaker(const run::Run& run, run::Seen& seen,
     if (!isSchedule) {
         return {};
     }
-    auto timetable = schedule::timetableOf(object, clock_.wall());
+    const auto stored = api::statusIn<ScheduleStatus>(object);
+    auto timetable = schedule::timetableOf(object, stored, clock_.wall());
     if (!timetable) {
         return {};
     }
@@ -223,9 +224,9 @@ ApiResult<void> Observer::lookAtMaker(const run::Run& run, run::Seen& seen,
                           ? schedule::ownedRuns(client_, object, stop)
                           : std::vector<base::Json>();
     if (!runs) {
-        return base::failWith(runs.error());
+        return std::unexpected(runs.error());
     }
-    maker.state = schedule::seenOf(object, *timetable, *runs, clock_.wall());
+    maker.state = schedule::seenOf(object, stored, *timetable, *runs, clock_.wall());
     maker.timetable = std::move(*timetable);
     return {};
 }
@@ -236,7 +237,7 @@ ApiResult<void> Observer::lookAtApp(const run::Run& run, run::Seen& seen,
     if (got) {
         seen.app = topology::parseApp((*got)->json());
     } else if (!got.error().is(ErrorKind::NotFound)) {
-        return base::failWith(got.error());
+        return std::unexpected(got.error());
     }
     return {};
 }
@@ -245,7 +246,7 @@ ApiResult<void> Observer::lookAtPods(const run::Run& run, run::Seen& seen,
                                      const std::stop_token& stop) {
     auto list = pods_->read(run, stop);
     if (!list) {
-        return base::failWith(list.error());
+        return std::unexpected(list.error());
     }
     for (auto& [object, pod] : *list) {
         const auto& labels = object->meta().labels;
@@ -254,7 +255,7 @@ ApiResult<void> Observer::lookAtPods(const run::Run& run, run::Seen& seen,
         }
         auto zone = zoneOf(pod.node, stop);
         if (!zone) {
-            return base::failWith(zone.error());
+            return std::unexpected(zone.error());
         }
         pod.zone = std::move(*zone);
         seen.pods.push_back(std::move(pod));
@@ -275,7 +276,7 @@ ApiResult<void> Observer::lookAtCpu(const run::Run& run, run::Seen& seen,
     }
     auto pods = pods_->read(run, stop);
     if (!pods) {
-        return base::failWith(pods.error());
+        return std::unexpected(pods.error());
     }
     seen.cpu.emplace();
     for (const auto& pod : *pods) {
@@ -290,13 +291,13 @@ ApiResult<void> Observer::lookAtCapacity(const run::Run& run, run::Seen& seen,
                                          const std::stop_token& stop) {
     auto budgets = objectsOfApp(client_, kDisruptionBudgets, run, stop);
     if (!budgets) {
-        return base::failWith(budgets.error());
+        return std::unexpected(budgets.error());
     }
     addByTier(*budgets, "/status/desiredHealthy", seen.budgets);
     for (const auto* type : {&kDeployments, &kStatefulSets}) {
         auto workloads = objectsOfApp(client_, *type, run, stop);
         if (!workloads) {
-            return base::failWith(workloads.error());
+            return std::unexpected(workloads.error());
         }
         addByTier(*workloads, "/spec/replicas", seen.desired);
         if (type == &kDeployments) {
@@ -311,7 +312,7 @@ ApiResult<void> Observer::lookAtCapacity(const run::Run& run, run::Seen& seen,
         kScalers, {.namespace_ = run.namespace_, .labelSelector = appSelector(run.spec.app)}, stop);
     if (!scalers) {
         return scalers.error().is(ErrorKind::Forbidden) ? ApiResult<void>()
-                                                        : base::failWith(scalers.error());
+                                                        : std::unexpected(scalers.error());
     }
     std::vector<base::Json> all;
     for (const auto& item : scalers->items) {

@@ -31,7 +31,7 @@ ApiResult<void> Observer::lookAtNodes(const run::Run& run, run::Seen& seen,
         if (got) {
             seen.nodes.push_back(topology::parseNode((*got)->json()));
         } else if (!got.error().is(ErrorKind::NotFound)) {
-            return base::failWith(got.error());
+            return std::unexpected(got.error());
         }
     }
     if (run.status.intentAt) {
@@ -46,7 +46,7 @@ ApiResult<void> Observer::lookAtNodes(const run::Run& run, run::Seen& seen,
         return {};  // without the permission no node is visible, which the fault reports
     }
     if (!list) {
-        return base::failWith(list.error());
+        return std::unexpected(list.error());
     }
     for (const auto& item : list->items) {
         seen.nodes.push_back(topology::parseNode(item->json()));
@@ -63,7 +63,7 @@ ApiResult<void> Observer::lookAtTenants(const std::string& node, run::Seen& seen
         return {};
     }
     if (!list) {
-        return base::failWith(list.error());
+        return std::unexpected(list.error());
     }
     auto& tenants = seen.tenants[node];
     bool ourself = false;
@@ -81,7 +81,7 @@ ApiResult<void> Observer::lookAtStandIns(run::Seen& seen, const std::stop_token&
         {.namespace_ = site_.podNamespace, .labelSelector = "app.kubernetes.io/component=chaos"},
         stop);
     if (!list) {
-        return base::failWith(list.error());
+        return std::unexpected(list.error());
     }
     for (const auto& item : list->items) {
         auto pod = topology::parsePod(item->json(), {});
@@ -102,7 +102,7 @@ ApiResult<void> Observer::lookAtOperators(const run::Run&, run::Seen& seen,
     if (lease) {
         holder = base::stringAt((*lease)->json(), "/spec/holderIdentity").value_or("");
     } else if (!lease.error().is(ErrorKind::NotFound)) {
-        return base::failWith(lease.error());
+        return std::unexpected(lease.error());
     }
     auto list =
         client_.list(kPods,
@@ -111,13 +111,13 @@ ApiResult<void> Observer::lookAtOperators(const run::Run&, run::Seen& seen,
                                        topology::kOptInLabel + "=" + topology::kOptInValue},
                      stop);
     if (!list) {
-        return base::failWith(list.error());
+        return std::unexpected(list.error());
     }
     for (const auto& item : list->items) {
         auto pod = topology::parsePod(item->json(), {});
         auto zone = zoneOf(pod.node, stop);
         if (!zone) {
-            return base::failWith(zone.error());
+            return std::unexpected(zone.error());
         }
         pod.zone = std::move(*zone);
         // The holder identity of the Lease begins with the leader's pod name.
@@ -142,7 +142,7 @@ ApiResult<void> Observer::lookAtPolicy(const run::Run& run, run::Seen& seen,
     if (got.error().is(ErrorKind::NotFound) || (got.error().is(ErrorKind::Forbidden) && !made)) {
         return {};
     }
-    return base::failWith(got.error());
+    return std::unexpected(got.error());
 }
 
 ApiResult<std::string> Observer::zoneOf(const std::string& node, const std::stop_token& stop) {
@@ -158,7 +158,7 @@ ApiResult<std::string> Observer::zoneOf(const std::string& node, const std::stop
     }
     auto got = client_.get(kNodes, {"", node}, stop);
     if (!got && !got.error().is(ErrorKind::NotFound)) {
-        return base::failWith(got.error());
+        return std::unexpected(got.error());
     }
     std::string zone;
     if (got) {

@@ -86,7 +86,7 @@ ApiResult<run::ProbeSeen> Observer::ownPod(const run::Run& run, const std::strin
         none.problem = "pod " + name + " is in its way and not of this run: delete it";
         return none;
     } else if (!got.error().is(ErrorKind::NotFound)) {
-        return base::failWith(got.error());
+        return std::unexpected(got.error());
     }
     return run::ProbeSeen();
 }
@@ -95,7 +95,7 @@ ApiResult<void> Observer::lookAtProbe(const run::Run& run, run::Seen& seen,
                                       const std::stop_token& stop) {
     auto pod = ownPod(run, probes::podName(run.name), stop);
     if (!pod) {
-        return base::failWith(pod.error());
+        return std::unexpected(pod.error());
     }
     seen.probe = std::move(*pod);
     return {};
@@ -105,7 +105,7 @@ ApiResult<void> Observer::lookAtStep(const run::Run& run, run::Seen& seen,
                                      const std::stop_token& stop) {
     auto pod = ownPod(run, probes::stepName(run.name), stop);
     if (!pod) {
-        return base::failWith(pod.error());
+        return std::unexpected(pod.error());
     }
     seen.step = std::move(*pod);
     return {};
@@ -115,7 +115,7 @@ ApiResult<void> Observer::lookAtTwin(const run::Run& run, run::Seen& seen,
                                      const std::stop_token& stop) {
     const auto got = client_.get(kPods, {run.namespace_, probes::twinName(run.name)}, stop);
     if (!got && !got.error().is(ErrorKind::NotFound)) {
-        return base::failWith(got.error());
+        return std::unexpected(got.error());
     }
     if (const auto pod = got ? (*got)->json() : base::Json();
         got && api::controllerOf(pod).uid == run.uid) {
@@ -134,7 +134,7 @@ ApiResult<void> Observer::lookAtTwin(const run::Run& run, run::Seen& seen,
                                        api::kTierLabel + "=web"},
                      stop);
     if (!deployments) {
-        return base::failWith(deployments.error());
+        return std::unexpected(deployments.error());
     }
     for (const auto& item : deployments->items) {
         const auto deployment = item->json();
@@ -151,7 +151,7 @@ ApiResult<void> Observer::lookAtLedger(const run::Run& run, run::Seen& seen,
                                        const std::stop_token& stop) {
     auto pod = ownPod(run, probes::ledgerName(run.name), stop);
     if (!pod) {
-        return base::failWith(pod.error());
+        return std::unexpected(pod.error());
     }
     seen.ledger = std::move(*pod);
     return {};
@@ -167,7 +167,7 @@ ApiResult<std::optional<probe::Series>> Observer::logOf(const run::Run& run, con
     }
     if (log.error().is(ErrorKind::Forbidden) || log.error().is(ErrorKind::Unreachable) ||
         log.error().is(ErrorKind::Cancelled)) {
-        return base::failWith(log.error());
+        return std::unexpected(log.error());
     }
     // Any other error means that the container has not started, or that its node does not respond.
     // The run waits for the log for a limited time.
@@ -182,7 +182,7 @@ ApiResult<void> Observer::readLog(const run::Run& run, const run::ProbeSeen& pod
     }
     auto series = logOf(run, name, lines, stop);
     if (!series) {
-        return base::failWith(series.error());
+        return std::unexpected(series.error());
     }
     into = std::move(*series);
     return {};
@@ -212,7 +212,7 @@ ApiResult<void> Observer::readInjectorLogs(const run::Run& run, run::Seen& seen,
             auto log = client_.getRaw(
                 kPods.path({run.namespace_, pod.name}) + "/log?container=" + injector.name, stop);
             if (!log && log.error().is(ErrorKind::Forbidden)) {
-                return base::failWith(log.error());
+                return std::unexpected(log.error());
             }
             injector.log = log ? *log : "";  // the run retries until the fault's deadline
         }

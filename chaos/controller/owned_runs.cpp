@@ -15,7 +15,7 @@ kube::ApiResult<std::vector<base::Json>> ownedRuns(kube::Client& client, const b
                                                     base::textAt(schedule, "/metadata/name")},
                                   stop);
     if (!list) {
-        return base::failWith(list.error());
+        return std::unexpected(list.error());
     }
     std::vector<base::Json> out;
     for (const auto& item : list->items) {

@@ -41,20 +41,16 @@ std::optional<run::Maker> makerOf(const base::Json& object) {
 base::Result<run::Run> parseRun(const base::Json& object) {
     auto spec = api::parseChaosSpec(object);
     if (!spec) {
-        return base::failWith(spec.error());
+        return std::unexpected(spec.error());
     }
     run::Run out;
     out.namespace_ = base::stringAt(object, "/metadata/namespace").value_or("");
     out.name = base::stringAt(object, "/metadata/name").value_or("");
     out.uid = base::stringAt(object, "/metadata/uid").value_or("");
     out.deleting = base::at(object, "/metadata/deletionTimestamp") != nullptr;
-    base::WallTime deletedAt;
-    if (base::parseTime(base::stringAt(object, "/metadata/deletionTimestamp").value_or(""),
-                        deletedAt)) {
-        out.deletedAt = deletedAt;
-    }
+    out.deletedAt = schedule::timeIn(object, "/metadata/deletionTimestamp");
     out.finalizers = runtime::finalizersOf(object).names;
-    out.told = !topology::labelOf(object, api::kChaosLabel).empty();
+    out.hasRunningLabel = !topology::labelOf(object, api::kChaosLabel).empty();
     out.abort = annotation(object, kAbortAnnotation);
     out.paused = isPaused(object);
     out.withoutFault = base::boolAt(object, "/spec/withoutFault").value_or(false);
@@ -78,9 +74,7 @@ base::Result<run::Run> parseRun(const base::Json& object) {
             out.spec.expectations.webErrorPercent = out.spec.steadyState.webErrorPercent;
         }
     }
-    if (const auto* status = base::at(object, "/status")) {
-        out.status = run::parseStatus(*status);
-    }
+    out.status = api::statusIn<run::Status>(object);
     return out;
 }
 

@@ -8,7 +8,7 @@ namespace chaos {
 namespace {
 
 bool nothingToCome(const base::Json& object) {
-    auto conditions = api::parseConditions(base::arrayAt(object, "/status/conditions"));
+    const auto conditions = api::statusIn<api::StatusConditions>(object).conditions;
     const auto* complete = api::findCondition(conditions, "Complete");
     return complete != nullptr && complete->status == api::kTrue &&
            complete->observedGeneration == base::intAt(object, "/metadata/generation");

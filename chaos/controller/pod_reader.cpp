@@ -125,7 +125,7 @@ kube::ApiResult<std::vector<ReadPod>> PodReader::read(const run::Run& run,
     const auto list =
         client_.list(kPods, {.namespace_ = run.namespace_, .labelSelector = selector}, stop);
     if (!list) {
-        return base::failWith(list.error());
+        return std::unexpected(list.error());
     }
     std::vector<ReadPod> out;
     out.reserve(list->items.size());

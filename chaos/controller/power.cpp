@@ -1,21 +1,12 @@
 #include "chaos/controller/power.h"
 
-#include <fcntl.h>
-#include <poll.h>
-#include <signal.h>
-#include <spawn.h>
-#include <sys/wait.h>
-#include <unistd.h>
-
-#include <array>
 #include <cstring>
+#include <format>
 #include <sstream>
 #include <thread>
 
-#include "base/descriptors.h"
 #include "base/log.h"
-
-extern char** environ;
+#include "kube/child_process.h"
 
 namespace chaos {
 namespace {
@@ -29,62 +20,6 @@ std::string tail(const std::string& text) {
     auto end = text.find_last_not_of(" \n");
     auto clean = end == std::string::npos ? "" : text.substr(0, end + 1);
     return clean.size() <= kMaxWords ? clean : clean.substr(clean.size() - kMaxWords);
-}
-
-// Reads what is there without waiting.
-void drain(int fd, std::string& into) {
-    std::array<char, 1024> buffer{};
-    while (true) {
-        auto got = read(fd, buffer.data(), buffer.size());
-        if (got <= 0) {
-            return;
-        }
-        into.append(buffer.data(), static_cast<size_t>(got));
-    }
-}
-
-struct Child {
-    pid_t pid = -1;
-    int output = -1;
-};
-
-base::Result<Child> start(const std::vector<std::string>& words) {
-    std::array<int, 2> ends{};
-    if (base::openPipe(ends.data(), true) != 0) {
-        return base::fail(std::string("no pipe: ") + std::strerror(errno));
-    }
-    std::vector<char*> arguments;
-    arguments.reserve(words.size() + 1);
-    for (const auto& word : words) {
-        arguments.push_back(const_cast<char*>(word.c_str()));
-    }
-    arguments.push_back(nullptr);
-    posix_spawn_file_actions_t files{};
-    posix_spawn_file_actions_init(&files);
-    posix_spawn_file_actions_addopen(&files, 0, "/dev/null", O_RDONLY, 0);
-    posix_spawn_file_actions_adddup2(&files, ends[1], 1);
-    posix_spawn_file_actions_adddup2(&files, ends[1], 2);
-    posix_spawnattr_t attributes{};
-    posix_spawnattr_init(&attributes);
-    // A group of its own, so that a time-out ends what it started too; this process's blocked
-    // signals are not inherited.
-    sigset_t none;
-    sigemptyset(&none);
-    posix_spawnattr_setsigmask(&attributes, &none);
-    posix_spawnattr_setpgroup(&attributes, 0);
-    posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGMASK);
-    Child child;
-    int failed =
-        posix_spawnp(&child.pid, arguments[0], &files, &attributes, arguments.data(), environ);
-    posix_spawnattr_destroy(&attributes);
-    posix_spawn_file_actions_destroy(&files);
-    close(ends[1]);
-    if (failed != 0) {
-        close(ends[0]);
-        return base::fail("cannot start " + words[0] + ": " + std::strerror(failed));
-    }
-    child.output = ends[0];
-    return child;
 }
 
 }  // namespace
@@ -120,34 +55,35 @@ base::Status PowerCommand::set(const std::string& node, bool on, const std::stop
 }
 
 base::Status PowerCommand::run(std::vector<std::string> words, const std::stop_token& stop) const {
-    auto child = start(words);
-    if (!child) {
-        return base::failWith(child.error());
+    using kube::ChildOptions;
+    kube::ChildProcess child(words, {.input = ChildOptions::kNull,
+                                     .output = ChildOptions::kCapture,
+                                     .errors = ChildOptions::kCapture,
+                                     .ownGroup = true});
+    if (child.startError() != 0) {
+        return base::fail(
+            std::format("cannot start {}: {}", words[0], std::strerror(child.startError())));
     }
     std::string said;
-    int code = 0;
-    bool ended = false;
-    auto until = std::chrono::steady_clock::now() + timeout_;
-    while (!ended && std::chrono::steady_clock::now() < until && !stop.stop_requested()) {
-        drain(child->output, said);
-        ended = waitpid(child->pid, &code, WNOHANG) == child->pid;
-        if (!ended) {
-            std::this_thread::sleep_for(kPoll);
+    std::optional<int> code;
+    const auto until = std::chrono::steady_clock::now() + timeout_;
+    while (std::chrono::steady_clock::now() < until && !stop.stop_requested()) {
+        said += child.output();
+        code = child.exitCode();
+        if (code) {
+            break;
         }
+        std::this_thread::sleep_for(kPoll);
     }
-    if (!ended) {
-        kill(-child->pid, SIGKILL);
-        waitpid(child->pid, &code, 0);
-    }
-    drain(child->output, said);
-    close(child->output);
-    if (ended && WIFEXITED(code) && WEXITSTATUS(code) == 0) {
+    child.kill();
+    said += child.output();
+    if (code == 0) {
         return {};
     }
-    auto how = !ended ? std::string("did not end in time")
-               : WIFEXITED(code) != 0
-                   ? "failed (exit code " + std::to_string(WEXITSTATUS(code)) + ")"
-                   : "was ended by signal " + std::to_string(WTERMSIG(code));
+    const auto how = !code ? "did not end in time"
+                     : child.endingSignal() == 0
+                         ? std::format("failed (exit code {})", *code)
+                         : std::format("was ended by signal {}", child.endingSignal());
     const auto& node = words.back();
     const auto& verb = words[words.size() - 2];
     // A driver may print credentials of its cloud, and whoever may view a namespace reads the runs.

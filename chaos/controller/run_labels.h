@@ -15,9 +15,9 @@ inline base::Json runLabels(const char* maker, const std::string& name, const st
     auto plain = [](char c) { return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9'); };
     // An invalid application name would be an invalid label too. Omit the label, so that the run
     // can be created and report that the application was not found.
-    bool possible = !app.empty() && plain(app.front()) && plain(app.back()) &&
-                    std::all_of(app.begin(), app.end(),
-                                [&](char c) { return plain(c) || c == '-' || c == '.'; });
+    bool possible =
+        !app.empty() && plain(app.front()) && plain(app.back()) &&
+        std::ranges::all_of(app, [&](char c) { return plain(c) || c == '-' || c == '.'; });
     if (possible) {
         labels[api::kChaosLabel] = app;
     }

@@ -33,7 +33,7 @@ constexpr size_t kSwitchesAtOnce = 16;
 constexpr const char* kRuns = "scalableapp_chaos_runs_total";
 
 runtime::Metrics::Labels runLabels(const run::Run& run, run::Verdict verdict) {
-    return {{"namespace", run.namespace_}, {"app", run.spec.app}, {"verdict", run::name(verdict)}};
+    return {{"namespace", run.namespace_}, {"app", run.spec.app}, {"verdict", api::word(verdict)}};
 }
 
 // Asking again may help: the answer was lost or the server was busy, nothing was refused.
@@ -68,7 +68,7 @@ bool isFault(const run::Action& action) {
            !std::holds_alternative<run::RemoveProbe>(action) &&
            !std::holds_alternative<run::AwaitEffect>(action) &&
            !std::holds_alternative<run::HoldRun>(action) &&
-           !std::holds_alternative<run::UntellRun>(action);
+           !std::holds_alternative<run::RemoveRunningLabel>(action);
 }
 
 // The eviction of a pod is created under it.
@@ -129,7 +129,7 @@ runtime::Outcome RunReconciler::reconcile(const kube::ObjectKey& key,
     if (!run) {
         return runtime::Outcome::terminal(run.error().message);
     }
-    countFromNought(*run);
+    initCounters(*run);
     auto version = (*object)->meta().resourceVersion;
     Left left;
     for (int i = 0; i < kTurnsAtOnce; ++i) {
@@ -159,7 +159,7 @@ std::optional<runtime::Outcome> RunReconciler::turn(run::Run& run, std::string& 
     if (!seen) {
         return afterError(seen.error());
     }
-    goesOn(false);
+    noteProgress(false);
     seen->lastLook = lastLook(run);
     seen->results = std::move(left.results);
     left = {};
@@ -228,7 +228,7 @@ kube::ApiResult<run::Seen> RunReconciler::look(const run::Run& run,
     if (auto line = hindrance_.met(refused)) {
         base::logWarning(*line, {{"error", refused.str()}});
     }
-    seen = observer_.look(run, run::needsToGiveBack(run), context.stop);
+    seen = observer_.look(run, run::needsToRevert(run), context.stop);
     bool blind = !seen && seen.error().is(ErrorKind::Forbidden);
     if (blind) {
         seen = observer_.look(run, {}, context.stop);  // what time it is
@@ -255,7 +255,7 @@ runtime::Outcome RunReconciler::afterError(const ApiError& error) {
     return runtime::Outcome::after(kOutagePause);
 }
 
-void RunReconciler::goesOn(bool wrote) {
+void RunReconciler::noteProgress(bool wrote) {
     if (hindrance_.passed(wrote)) {
         base::logInfo(Hindrance::kOver);
     }
@@ -264,16 +264,16 @@ void RunReconciler::goesOn(bool wrote) {
 kube::ApiResult<void> RunReconciler::write(run::Run& run, std::string& version,
                                            const run::Status& status,
                                            const runtime::ReconcileContext& context) {
-    base::Json patch{{"metadata", {{"resourceVersion", version}}}, {"status", run::toJson(status)}};
+    base::Json patch{{"metadata", {{"resourceVersion", version}}}, {"status", api::toJson(status)}};
     auto written = client_.patch(kChaosRuns, {run.namespace_, run.name},
                                  kube::PatchType::MergePatch, patch, context.stop, "status");
     if (!written) {
-        return base::failWith(written.error());
+        return std::unexpected(written.error());
     }
     version = (*written)->meta().resourceVersion;
-    goesOn(true);
+    noteProgress(true);
     if (run.status.phase != status.phase) {
-        base::logInfo("chaos run", {{"phase", run::name(status.phase)}});
+        base::logInfo("chaos run", {{"phase", api::word(status.phase)}});
     }
     run.status = status;
     return {};
@@ -323,7 +323,7 @@ std::optional<ApiError> RunReconciler::carryOut(const run::Run& run, const run::
     if (std::holds_alternative<run::AwaitEffect>(action)) {
         return std::nullopt;
     }
-    if (std::holds_alternative<run::UntellRun>(action)) {
+    if (std::holds_alternative<run::RemoveRunningLabel>(action)) {
         base::Json patch{{"metadata", {{"labels", {{api::kChaosLabel, nullptr}}}}}};
         return errorOf(client_.patch(kChaosRuns, {run.namespace_, run.name},
                                      kube::PatchType::MergePatch, patch, stop));
@@ -347,7 +347,7 @@ kube::ApiResult<void> RunReconciler::hold(run::Run& run, std::string& version, b
     auto written = on ? runtime::addFinalizer(client_, kChaosRuns, seen, kHeldFinalizer, stop)
                       : runtime::removeFinalizer(client_, kChaosRuns, seen, kHeldFinalizer, stop);
     if (!written) {
-        return base::failWith(written.error());
+        return std::unexpected(written.error());
     }
     version = (*written)->meta().resourceVersion;
     run.finalizers = runtime::finalizersOf((*written)->json()).names;
@@ -436,7 +436,7 @@ void RunReconciler::publish(const run::Run& run, const run::Seen& seen,
 }
 
 // An increase is only seen of what was there before.
-void RunReconciler::countFromNought(const run::Run& run) {
+void RunReconciler::initCounters(const run::Run& run) {
     if (run.status.phase == run::Phase::Done) {
         return;
     }

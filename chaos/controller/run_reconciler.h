@@ -63,10 +63,10 @@ class RunReconciler {
     std::optional<kube::ApiError> carryOut(const run::Run& run, const run::Action& action,
                                            std::string& problem, const std::stop_token& stop);
     void publish(const run::Run& run, const run::Seen& seen, const std::vector<run::Note>& notes);
-    void countFromNought(const run::Run& run);
+    void initCounters(const run::Run& run);
     void count(const run::Run& run);
     runtime::Outcome afterError(const kube::ApiError& error);
-    void goesOn(bool wrote);
+    void noteProgress(bool wrote);
     std::optional<base::WallTime> lastLook(const run::Run& run);
     void noteLook(const run::Run& run, const run::Seen& seen);
     void forgetLook(const kube::ObjectKey& key);

@@ -74,9 +74,9 @@ ScheduleReconciler::ScheduleReconciler(kube::Client& client, EventSink events,
         kProblem, "gauge", "1 for a chaos schedule that has stopped, has failed or proves nothing");
 }
 
-void ScheduleReconciler::publishProblem(const kube::ObjectKey& key, const base::Json& status) {
+void ScheduleReconciler::publishProblem(const kube::ObjectKey& key, const ScheduleStatus& status) {
     std::map<std::string, double> reasons;
-    if (const auto problem = schedule::problemOf({{"status", status}})) {
+    if (const auto problem = schedule::problemOf(status)) {
         reasons[problem->reason] = 1;
     }
     metrics_.ofObjects().replace(key, {kProblem, "reason"}, reasons);
@@ -106,7 +106,7 @@ kube::ApiResult<void> ScheduleReconciler::lookAtApp(const kube::ObjectKey& app,
     } else if (got.error().is(ErrorKind::NotFound)) {
         seen.appMissing = true;
     } else {
-        return base::failWith(got.error());
+        return std::unexpected(got.error());
     }
     return {};
 }
@@ -154,14 +154,15 @@ std::optional<runtime::Outcome> ScheduleReconciler::carryOut(const base::Json& o
     return std::nullopt;
 }
 
-runtime::Outcome ScheduleReconciler::settle(const base::Json& object, const base::Json& status,
+runtime::Outcome ScheduleReconciler::settle(const base::Json& object, const ScheduleStatus& status,
                                             std::optional<base::WallTime> wakeAt,
                                             const std::stop_token& stop) {
     const auto* before = base::at(object, "/status");
-    if (before == nullptr || !base::sameJson(*before, status)) {
+    if (const auto after = api::toJson(status);
+        before == nullptr || !base::sameJson(*before, after)) {
         base::Json patch{
             {"metadata", {{"resourceVersion", textAt(object, "/metadata/resourceVersion")}}},
-            {"status", status}};
+            {"status", after}};
         if (before != nullptr) {
             for (const auto& field : before->items()) {
                 patch["status"].emplace(field.key(),
@@ -189,14 +190,16 @@ runtime::Outcome ScheduleReconciler::reconcile(const kube::ObjectKey& key,
         return afterError(got.error());
     }
     if (!got || (*got)->meta().deleting) {
-        publishProblem(key, base::Json::object());
+        publishProblem(key, {});
         return runtime::Outcome::done();
     }
     const auto object = (*got)->json();
-    const auto timetable = schedule::timetableOf(object, clock_.wall());
+    const auto stored = api::statusIn<ScheduleStatus>(object);
+    const auto timetable = schedule::timetableOf(object, stored, clock_.wall());
     if (!timetable) {
         // Nothing is retried: only a change of the object can help.
-        return settle(object, schedule::statusOfInvalid(object, timetable.error(), clock_.wall()),
+        return settle(object,
+                      schedule::statusOfInvalid(object, stored, timetable.error(), clock_.wall()),
                       std::nullopt, context.stop);
     }
     const auto& [spec, cron, zone] = *timetable;
@@ -204,7 +207,7 @@ runtime::Outcome ScheduleReconciler::reconcile(const kube::ObjectKey& key,
     if (!runs) {
         return afterError(runs.error());
     }
-    auto seen = schedule::seenOf(object, *timetable, *runs, clock_.wall());
+    auto seen = schedule::seenOf(object, stored, *timetable, *runs, clock_.wall());
     if (!spec.suspend) {
         if (const auto read = lookAtApp({key.namespace_, spec.app}, seen, context.stop); !read) {
             return afterError(read.error());
@@ -214,7 +217,8 @@ runtime::Outcome ScheduleReconciler::reconcile(const kube::ObjectKey& key,
     if (auto outcome = carryOut(object, decision, context.stop)) {
         return *outcome;
     }
-    const auto status = schedule::statusOf({object, *timetable, seen, decision, *runs, notifies_});
+    const auto status =
+        schedule::statusOf({object, stored, *timetable, seen, decision, *runs, notifies_});
     auto outcome = settle(object, status, decision.wakeAt, context.stop);
     if (outcome.failed()) {
         return outcome;

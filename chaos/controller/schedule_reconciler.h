@@ -13,6 +13,7 @@
 #include "base/json.h"
 #include "base/result.h"
 #include "chaos/controller/run_reconciler.h"
+#include "chaos/model/schedule_status.h"
 #include "chaos/schedule/decide.h"
 #include "kube/client.h"
 #include "runtime/controller.h"
@@ -37,9 +38,9 @@ class ScheduleReconciler {
                                              const std::stop_token& stop);
     std::optional<runtime::Outcome> start(const base::Json& object, base::WallTime due,
                                           const std::stop_token& stop);
-    runtime::Outcome settle(const base::Json& object, const base::Json& status,
+    runtime::Outcome settle(const base::Json& object, const ScheduleStatus& status,
                             std::optional<base::WallTime> wakeAt, const std::stop_token& stop);
-    void publishProblem(const kube::ObjectKey& key, const base::Json& status);
+    void publishProblem(const kube::ObjectKey& key, const ScheduleStatus& status);
     void count(const kube::ObjectKey& key, const std::map<std::string, int64_t>& missed);
 
     kube::Client& client_;

@@ -1,6 +1,7 @@
 #include "chaos/controller/sweep.h"
 
 #include "api/labels.h"
+#include "api/status/chaos_progress.h"
 #include "base/json.h"
 #include "chaos/effects/freeze.h"
 #include "chaos/effects/isolation.h"
@@ -53,7 +54,7 @@ std::string Sweep::due(const SweepOptions& options, const std::string& namespace
     if ((*got)->meta().deleting && !runtime::finalizersOf(object).has(kHeldFinalizer)) {
         return "its run is being deleted";
     }
-    return base::stringAt(object, "/status/phase") == "Done" ? "its run is over" : "";
+    return api::statusIn<api::ChaosProgress>(object).isDone() ? "its run is over" : "";
 }
 
 std::string Sweep::switchOn(const std::string& node, const effects::Mark& mark,
@@ -160,7 +161,7 @@ void Sweep::sweepFrozenPod(const SweepOptions& options, const kube::Object& item
     }
 }
 
-void Sweep::letGoOfRun(const SweepOptions& options, const kube::Object& item, Swept& out,
+void Sweep::releaseRun(const SweepOptions& options, const kube::Object& item, Swept& out,
                        const std::stop_token& stop) {
     const auto& meta = item.meta();
     auto run = item.json();
@@ -219,7 +220,7 @@ std::vector<SweepStep> Sweep::find(const SweepOptions& options, Swept& out,
     }
     for (const auto& item : listed(options.runs, kChaosRuns, {.namespace_ = where})) {
         if (runtime::finalizersOf(item->json()).has(kHeldFinalizer)) {
-            add(item->meta().key.namespace_, &Sweep::letGoOfRun, item);
+            add(item->meta().key.namespace_, &Sweep::releaseRun, item);
         }
     }
     return steps;

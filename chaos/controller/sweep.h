@@ -69,7 +69,7 @@ class Sweep {
                      const std::stop_token& stop);
     void sweepFrozenPod(const SweepOptions& options, const kube::Object& item, Swept& out,
                         const std::stop_token& stop);
-    void letGoOfRun(const SweepOptions& options, const kube::Object& item, Swept& out,
+    void releaseRun(const SweepOptions& options, const kube::Object& item, Swept& out,
                     const std::stop_token& stop);
 
     kube::Client& client_;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <format>
 #include <utility>
 
 #include "base/log.h"
@@ -47,7 +48,7 @@ base::Result<Receiver> receiverIn(const std::string& folder) {
     }
     std::string_view text = *file;
     text.remove_prefix(text.starts_with("\xEF\xBB\xBF") ? 3 : 0);  // a byte-order mark
-    const std::string url(kube::trim(text));
+    const auto url = base::trimmed(text);
     if ((!url.starts_with("https://") && !url.starts_with("http://")) ||
         !std::ranges::all_of(url, [](char c) { return c > ' ' && c <= '~'; })) {
         return base::fail(
@@ -60,7 +61,7 @@ base::Result<Receiver> receiverIn(const std::string& folder) {
     out.target.insert(0, out.target.starts_with('/') ? "" : "/");
     out.connection.server = url.substr(0, authority) + kube::authorityOf(origin);
     out.connection.basicAuth = kube::userOf(origin);
-    out.connection.certificateAuthority.data = kube::readFile(folder + "/ca.crt").valueOr("");
+    out.connection.certificateAuthority.data = kube::readFile(folder + "/ca.crt").value_or("");
     const auto host = kube::hostOf(origin);
     out.connection.ignoresProxyVariables =
         host.find_first_of(".:") == std::string::npos || (host + ".").contains(".svc.");
@@ -70,39 +71,37 @@ base::Result<Receiver> receiverIn(const std::string& folder) {
 
 }  // namespace
 
-base::Json webhookMessage(const kube::ObjectKey& schedule, const base::Json& notification) {
-    const auto field = [&](const char* pointer) { return base::textAt(notification, pointer); };
-    const bool resilient = field("/verdict") == "Resilient";
-    const bool hasNews = !base::arrayAt(notification, "/newFindings").empty();
-    auto text = "Chaos schedule " + asCodeSpan(schedule.str()) + ": run " +
-                asCodeSpan(field("/run")) + " of " + asCodeSpan(field("/app")) + " was " +
-                field("/verdict") +
-                (!resilient ? " (" + field("/reason") + ")."
-                 : hasNews  ? ", with a new finding."
-                            : " again.");
-    if (!resilient) {
-        text += "\n" + asCodeSpan(field("/message"));
+base::Json webhookMessage(const kube::ObjectKey& schedule, const Notification& notification) {
+    const bool resilient = notification.verdict == run::Verdict::Resilient;
+    const bool hasNews = !notification.newFindings.empty();
+    auto text = std::format("Chaos schedule {}: run {} of {} was {}", asCodeSpan(schedule.str()),
+                            asCodeSpan(notification.run), asCodeSpan(notification.app),
+                            api::word(notification.verdict));
+    if (resilient) {
+        text += hasNews ? ", with a new finding." : " again.";
+    } else {
+        text += std::format(" ({}).\n{}", notification.reason, asCodeSpan(notification.message));
     }
-    if (const auto harm = field("/harm"); !harm.empty()) {
-        text += "\nThe harm remains: " + asCodeSpan(harm);
+    if (!notification.harm.empty()) {
+        text += "\nThe harm remains: " + asCodeSpan(notification.harm);
     }
-    for (const auto& finding : report::findingsIn(notification)) {
+    for (const auto& finding : notification.findings) {
         text += "\nFinding: " + asCodeSpan(report::evidenceLine(finding)) +
                 "\nFix: " + asCodeSpan(report::remedyLine(finding));
     }
-    for (const auto& caveat : report::caveatsIn(notification)) {
+    for (const auto& caveat : notification.caveats) {
         text += "\nCaveat: " + asCodeSpan(caveat);
     }
     if (!resilient || hasNews) {
-        text += "\nReport: " + asCodeSpan("kubectl scalableapp chaos report " + field("/run") +
+        text += "\nReport: " + asCodeSpan("kubectl scalableapp chaos report " + notification.run +
                                           " -n " + schedule.namespace_);
     }
-    if (base::boolAt(notification, "/stopped") == true) {
+    if (notification.stopped) {
         text += "\nThe schedule has stopped. To continue: " +
-                asCodeSpan(schedule::acknowledgeCommand(schedule.namespace_, field("/run")));
+                asCodeSpan(schedule::acknowledgeCommand(schedule.namespace_, notification.run));
     }
     base::Json out{{"text", text}, {"namespace", schedule.namespace_}, {"schedule", schedule.name}};
-    out.update(notification);
+    out.update(api::toJson(notification));
     return out;
 }
 
@@ -112,7 +111,7 @@ WebhookReconciler::WebhookReconciler(kube::Client& client, std::string folder, E
 base::Status WebhookReconciler::post(const base::Json& message, const std::stop_token& stop) const {
     const auto receiver = receiverIn(folder_);
     if (!receiver) {
-        return base::failWith(receiver.error());
+        return std::unexpected(receiver.error());
     }
     const auto response = kube::makeTransport(receiver->connection)
                               ->send({.method = "POST",
@@ -139,14 +138,12 @@ runtime::Outcome WebhookReconciler::reconcile(const kube::ObjectKey& key,
     if (!got) {
         return afterError(got.error());
     }
-    const auto object = (*got)->json();
-    const std::string first = "/status/pendingNotifications/0";
-    const auto* notification = base::at(object, first);
-    if (notification == nullptr) {
+    const auto pending = api::statusIn<ScheduleStatus>((*got)->json()).pendingNotifications;
+    if (pending.empty()) {
         return runtime::Outcome::done();
     }
-    const auto runName = base::textAt(*notification, "/run");
-    if (const auto sent = post(webhookMessage(key, *notification), context.stop); !sent) {
+    const auto& oldest = pending.front();
+    if (const auto sent = post(webhookMessage(key, oldest), context.stop); !sent) {
         events_({.regarding = {.apiVersion = kChaosSchedules.apiVersion(),
                                .kind = kChaosSchedules.kind,
                                .key = key,
@@ -154,15 +151,12 @@ runtime::Outcome WebhookReconciler::reconcile(const kube::ObjectKey& key,
                  .type = runtime::EventType::Warning,
                  .reason = "WebhookFailed",
                  .action = "Notify",
-                 .note = "the message for run " + runName +
+                 .note = "the message for run " + oldest.run +
                          " will be sent again: " + sent.error().message});
         return runtime::Outcome::after(kWebhookRetry);
     }
-    const auto patch =
-        base::Json::array({{{"op", "test"}, {"path", first + "/run"}, {"value", runName}},
-                           {{"op", "remove"}, {"path", first}}});
-    const auto removed = client_.patch(kChaosSchedules, key, kube::PatchType::JsonPatch, patch,
-                                       context.stop, "status");
+    const auto removed = client_.patch(kChaosSchedules, key, kube::PatchType::JsonPatch,
+                                       patchThatRemoves(oldest), context.stop, "status");
     return removed ? runtime::Outcome::after(std::chrono::milliseconds(0))
                    : afterError(removed.error());
 }

@@ -11,13 +11,14 @@
 #include "base/json.h"
 #include "base/result.h"
 #include "chaos/controller/event_sink.h"
+#include "chaos/model/schedule_status.h"
 #include "kube/client.h"
 #include "runtime/controller.h"
 
 namespace chaos {
 
 // Returns the request body for an item of `status.pendingNotifications`.
-base::Json webhookMessage(const kube::ObjectKey& schedule, const base::Json& notification);
+base::Json webhookMessage(const kube::ObjectKey& schedule, const Notification& notification);
 
 class WebhookReconciler {
   public:

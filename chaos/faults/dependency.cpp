@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "api/pod.h"
+#include "base/text.h"
 #include "chaos/faults/faults.h"
 #include "chaos/faults/plan.h"
 #include "chaos/faults/unreached.h"
@@ -66,13 +67,10 @@ std::string portConflict(const Scene& scene, const api::ChaosDependency& depende
 std::string whyNoTwin(const Scene& scene, const api::ChaosDependency& dependency) {
     const auto& app = scene.seen.app.value();
     if (!dependency.name.empty() && !app.ownServers.contains(dependency.name)) {
-        std::string names;
-        for (const auto& name : app.ownServers) {
-            names += name + ", ";
-        }
+        const auto names = base::join(app.ownServers, ", ");
         return "spec.fault.dependency.name: the operator runs no " + dependency.name +
                " for ScalableApp " + faults::quoted(app.name) + ": choose " +
-               (names.empty() ? "" : names + "or ") + "`host` for an external server";
+               (names.empty() ? "" : names + ", or ") + "`host` for an external server";
     }
     if (scene.seen.webTemplate.is_null()) {
         return "ScalableApp " + faults::quoted(app.name) + " has no web Deployment to copy";

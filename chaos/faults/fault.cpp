@@ -36,8 +36,7 @@ std::string Fault::unproved(const run::Run& run, const probe::Series&) const {
     for (const auto& evidence : status.evidence) {
         if (evidence.hit != run::Hit::Dead) {
             return "target " + evidence.name + " was not observed dead: " +
-                   (evidence.message.empty() ? std::string(run::name(evidence.hit))
-                                             : evidence.message);
+                   (evidence.message.empty() ? api::word(evidence.hit) : evidence.message);
         }
     }
     for (const auto& effect : status.effects) {

@@ -130,7 +130,7 @@ class NetworkPartition final : public Fault {
                 return effect.kind + " of " + effect.name + " never came into force";
             }
         }
-        auto problem = unfelt(run, "the zone was cut off (" + status.driver + ")");
+        auto problem = whyUnnoticed(run, "the zone was cut off (" + status.driver + ")");
         return problem.empty() ? "" : problem + ": this network may not enforce it";
     }
 

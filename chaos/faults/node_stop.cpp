@@ -38,7 +38,8 @@ class NodeStop final : public Fault {
     // That the driver says so proves nothing.
     std::string unproved(const run::Run& run, const probe::Series& step) const override {
         auto problem = Fault::unproved(run, step);
-        return problem.empty() ? unfelt(run, "the driver says that the power was off") : problem;
+        return problem.empty() ? whyUnnoticed(run, "the driver says that the power was off")
+                               : problem;
     }
 
     std::optional<run::Action> strike(const Scene&, const run::Evidence&) const override {

@@ -123,7 +123,7 @@ void checkNeighbours(Plan& plan, const Scene& scene) {
 
 }  // namespace
 
-std::string unfelt(const run::Run& run, const std::string& what) {
+std::string whyUnnoticed(const run::Run& run, const std::string& what) {
     const auto& status = run.status;
     bool felt = status.readyLowest < status.readyBefore;
     if (const auto& met = status.measurements) {

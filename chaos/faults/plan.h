@@ -60,7 +60,7 @@ std::optional<Refusal> needsPower(const run::Site& site);
 
 // Returns a message that begins with `what` if neither readiness probes nor clients noticed the
 // fault, so that only the driver's word supports it. Otherwise returns "".
-std::string unfelt(const run::Run& run, const std::string& what);
+std::string whyUnnoticed(const run::Run& run, const std::string& what);
 
 std::string quoted(const std::string& text);
 

@@ -1,5 +1,8 @@
 // QueueBurst: a pod publishes the user's message many times to one of the application's own queues,
 // and ends when the workers have cleared the backlog (ledger/burst.h).
+#include <ranges>
+
+#include "base/text.h"
 #include "chaos/faults/faults.h"
 #include "chaos/faults/plan.h"
 #include "chaos/pods/pod.h"
@@ -11,10 +14,7 @@ std::optional<Refusal> unfitQueue(const topology::App& app, const api::ChaosBurs
     const auto field = "spec.fault.burst.queue " + faults::quoted(burst.queue);
     const auto found = app.queues.find(burst.queue);
     if (found == app.queues.end()) {
-        std::string names;
-        for (const auto& [name, queue] : app.queues) {
-            names += (names.empty() ? "" : ", ") + name;
-        }
+        const auto names = base::join(std::views::keys(app.queues), ", ");
         return Refusal{"NoQueue",
                        field + ": ScalableApp " + faults::quoted(app.name) +
                            " has no such queue: " +

@@ -17,7 +17,7 @@ constexpr std::chrono::seconds kPodTimePrecision{2};
 constexpr std::chrono::seconds kExtendEvery{2};
 
 std::chrono::seconds precisionOf(const Strain& strain) {
-    return strain.kind == StrainKind::CpuLimit ? kCpuSampleInterval : kPodTimePrecision;
+    return strain.kind == StrainKind::CPULimit ? kCpuSampleInterval : kPodTimePrecision;
 }
 
 // Returns the tier with this label, or null for workers. Workers serve no requests, and may be busy
@@ -70,7 +70,7 @@ void noteStrains(const run::Seen& seen, base::WallTime since, std::vector<Strain
     for (const auto& use : *seen.cpu) {
         const auto* tier = requestTier(use.tier);
         if (tier != nullptr && use.at > since && use.percentOfLimit >= kSaturatedPercent) {
-            addStrain({tier->name, StrainKind::CpuLimit, use.at, use.at,
+            addStrain({tier->name, StrainKind::CPULimit, use.at, use.at,
                        "pod " + use.pod + " used " + std::to_string(use.percentOfLimit) +
                            " % of its CPU limit"},
                       strains);

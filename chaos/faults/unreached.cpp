@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "base/text.h"
 #include "chaos/pods/places.h"
 
 namespace chaos::faults {
@@ -125,12 +126,9 @@ std::string unusedWarning(const std::vector<std::string>& disturbed, const run::
                "a "
                "journey with closingCheck that counts them";
     }
-    std::string names;
-    for (const auto& name : disturbed) {
-        names.append(names.empty() ? "" : " or ")
-            .append(topology::tierNamed(name) == nullptr ? "" : "the tier ")
-            .append(name);
-    }
+    const auto names = base::join(disturbed, " or ", [](const std::string& name) {
+        return topology::tierNamed(name) == nullptr ? name : "the tier " + name;
+    });
     return "nothing shows that the run's HTTP requests use " + names +
            ", because none failed or slowed down: if they do not, set load.path or load.journeys";
 }

@@ -77,7 +77,8 @@ class ZoneOutage final : public Fault {
             return Fault::unproved(run, step);
         }
         auto problem = Fault::unproved(run, step);
-        return problem.empty() ? unfelt(run, "the driver says that the power was off") : problem;
+        return problem.empty() ? whyUnnoticed(run, "the driver says that the power was off")
+                               : problem;
     }
 
     std::optional<run::Action> strike(const Scene& scene,

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "chaos/verdict/starvation.h"
 
 namespace chaos::findings {
@@ -49,33 +50,33 @@ bool mayHaveSparedSessions(const api::ChaosExperimentSpec& spec, const run::Stat
 
 void addWorkerCaveats(const run::Status& status, const topology::App& app,
                       std::vector<std::string>& out) {
-    std::string unseen;
-    std::string behind;
-    std::string waiting;
+    std::vector<std::string> unseen;
+    std::vector<std::string> behind;
+    std::vector<std::string> waiting;
     for (const auto& [worker, jobs] : app.backlogs) {
         const auto known = std::ranges::find(status.backlogs, worker, &run::Backlog::worker);
         if (known == status.backlogs.end()) {
-            unseen += (unseen.empty() ? "" : ", ") + worker;
+            unseen.push_back(worker);
         } else if (known->grewBeforeFault) {
-            behind += (behind.empty() ? "" : ", ") + worker;
+            behind.push_back(worker);
         } else if (known->jobs > known->lowest &&
                    known->shrankAt + kLongWait <= status.observedUntil &&
                    (!status.recovery || status.recovery->harm.empty())) {
-            waiting += (waiting.empty() ? "" : ", ") + worker;
+            waiting.push_back(worker);
         }
     }
     if (!unseen.empty()) {
-        out.push_back("the run could not see whether the worker " + unseen +
+        out.push_back("the run could not see whether the worker " + base::join(unseen, ", ") +
                       " takes jobs, because the operator reported no backlog: see whether it can "
                       "reach the queue or Redis");
     }
     if (!waiting.empty()) {
-        out.push_back("the worker " + waiting +
+        out.push_back("the worker " + base::join(waiting, ", ") +
                       " had finished no job for a while when the run ended, but too few waited to "
                       "tell long jobs from a lost connection: use a load that sends it jobs");
     }
     if (!behind.empty()) {
-        out.push_back("the run could not see whether the worker " + behind +
+        out.push_back("the run could not see whether the worker " + base::join(behind, ", ") +
                       " takes jobs, because its backlog grew before the fault: lower the rate");
     }
 }

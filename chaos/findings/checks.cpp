@@ -2,16 +2,13 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "chaos/model/harm.h"
 
 namespace chaos::findings {
 
 std::string serversOf(const Observation& seen) {
-    std::string out;
-    for (const auto& server : seen.fault.serversHit(seen.spec, seen.status)) {
-        out += (out.empty() ? "" : " and ") + server;
-    }
-    return out;
+    return base::join(seen.fault.serversHit(seen.spec, seen.status), " and ");
 }
 
 bool onlyReplacedWebPods(const Observation& seen) {

@@ -13,7 +13,7 @@ std::string cpuLimit(const Observation& seen) {
     // Accept a CPU strain at any time. A throttled pod often fails its health check before the
     // metrics show the cause.
     const auto strain = std::ranges::find_if(ramp->strains, [&](const run::Strain& one) {
-        return one.kind == run::StrainKind::CpuLimit && one.tier == ramp->firstTier;
+        return one.kind == run::StrainKind::CPULimit && one.tier == ramp->firstTier;
     });
     if (strain == ramp->strains.end()) {
         return "";

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "base/lower_case.h"
+#include "base/text.h"
 #include "chaos/findings/checks.h"
 #include "chaos/verdict/starvation.h"
 

@@ -8,13 +8,13 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
-#include <charconv>
 #include <csignal>
 #include <cstdlib>
 #include <filesystem>
 #include <sstream>
 #include <thread>
 
+#include "base/decimal.h"
 #include "chaos/freeze/protocol.h"
 
 namespace chaos::freeze {
@@ -29,9 +29,7 @@ std::set<pid_t> pidsIn(const char* directory) {
     std::error_code error;
     for (std::filesystem::directory_iterator entry(directory, error), end; !error && entry != end;
          entry.increment(error)) {
-        const std::string name = entry->path().filename();
-        pid_t pid = 0;
-        std::from_chars(name.data(), name.data() + name.size(), pid);
+        const auto pid = base::leadingNumber<pid_t>(entry->path().filename().string()).value_or(0);
         if (pid > 0) {
             out.insert(pid);
         }
@@ -39,7 +37,7 @@ std::set<pid_t> pidsIn(const char* directory) {
     return out;
 }
 
-bool comesToRest(pid_t pid) {
+bool waitUntilStopped(pid_t pid) {
     return holdsWithin(kStopTimeout, [pid] {
         const auto process = readProcess(pid);
         return process.stopped() || process.gone();
@@ -118,7 +116,7 @@ base::Status Stopper::stop(pid_t pid) {
         return base::fail(name + " cannot be signalled");
     }
     signalled_.insert(pid);
-    if (!comesToRest(pid)) {
+    if (!waitUntilStopped(pid)) {
         return base::fail(name + " did not stop");
     }
     return {};
@@ -143,7 +141,7 @@ base::Status Stopper::traceInit() {
             traced_.insert(thread);
             more = true;
             ptrace(PTRACE_INTERRUPT, thread, nullptr, nullptr);
-            if (!comesToRest(thread)) {
+            if (!waitUntilStopped(thread)) {
                 return base::fail("a thread of process 1 did not stop");
             }
         }

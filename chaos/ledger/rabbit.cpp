@@ -291,7 +291,7 @@ class RabbitQueue final : public BurstQueue {
     base::Result<int64_t> deadLetters() override {
         const auto dead = depthOf(target_.queue + ".dead");
         if (!dead) {
-            return base::failWith(dead.error());
+            return std::unexpected(dead.error());
         }
         return dead->waiting;
     }
@@ -410,7 +410,7 @@ base::Result<std::unique_ptr<Rabbit>> Rabbit::at(const std::string& uri,
                                                  const std::string& leader) {
     auto login = loginOf(uri);
     if (!login) {
-        return base::failWith(login.error());
+        return std::unexpected(login.error());
     }
     auto impl = std::make_unique<Impl>();
     impl->login = std::move(*login);
@@ -507,7 +507,7 @@ base::Status Rabbit::remove(SteadyTime deadline) {
 base::Result<std::unique_ptr<BurstQueue>> rabbitQueue(const std::string& uri, BurstTarget target) {
     auto login = loginOf(uri);
     if (!login) {
-        return base::failWith(login.error());
+        return std::unexpected(login.error());
     }
     return std::unique_ptr<BurstQueue>(
         std::make_unique<RabbitQueue>(std::move(*login), std::move(target)));

@@ -19,7 +19,7 @@ uint64_t bitOf(int64_t record) {
 }  // namespace
 
 bool Records::add(int64_t record) {
-    if (record < 0 || record >= kMostRecords || has(record)) {
+    if (record < 0 || record >= kMaxRecords || has(record)) {
         return false;
     }
     auto word = wordOf(record);

@@ -8,7 +8,7 @@
 namespace chaos::ledger {
 
 // The limit of record numbers. No ledger writes higher ones, and add() rejects them.
-inline constexpr int64_t kMostRecords = int64_t{1} << 32U;
+inline constexpr int64_t kMaxRecords = int64_t{1} << 32U;
 
 class Records {
   public:

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "api/status/fields.h"
 #include "base/clock.h"
 
 namespace chaos::run {
@@ -18,6 +19,7 @@ struct Finding {
     std::string remedy;
     std::string link;  // a link to the manual, such as "docs/findings.md#cpulimit"
     bool operator==(const Finding&) const = default;
+    void declare(api::StatusFields& f);
 };
 
 // A web pod, a worker or a twin to which something happened after the fault began.
@@ -32,6 +34,7 @@ struct PodChange {
     std::optional<base::WallTime> deletedAt = {};
     std::optional<base::WallTime> goneAt = {};
     bool operator==(const PodChange&) const = default;
+    void declare(api::StatusFields& f);
 };
 inline constexpr size_t kMaxPodChanges = 64;
 
@@ -45,9 +48,10 @@ struct Backlog {
     bool hasShrunk = false;
     bool grewBeforeFault = false;  // if true, its growth says nothing about the fault
     bool operator==(const Backlog&) const = default;
+    void declare(api::StatusFields& f);
 };
 
-enum class HarmKind { Requests, Writes, Messages, WebPods, Workers, WorkerPods };
+SA_WORDS(HarmKind, Requests, Writes, Messages, WebPods, Workers, WorkerPods);
 
 // Something that worked before the fault, and does not work now.
 struct Harm {
@@ -56,9 +60,10 @@ struct Harm {
     std::string message = {};  // such as "250 of the last 250 requests failed"
     bool isOfWorkers() const { return kind == HarmKind::Workers || kind == HarmKind::WorkerPods; }
     bool operator==(const Harm&) const = default;
+    void declare(api::StatusFields& f);
 };
 
-enum class RepairOutcome { Running, Helped, DidNotHelp, Unfinished };
+SA_WORDS(RepairOutcome, Running, Helped, DidNotHelp, Unfinished);
 
 // The replacement of the web pods, or of a worker's pods (spec.safety.replaceBrokenPods).
 struct Repair {
@@ -69,6 +74,7 @@ struct Repair {
     std::optional<base::WallTime> finishedAt = {};  // when the last replacement became ready
     RepairOutcome outcome = RepairOutcome::Running;
     bool operator==(const Repair&) const = default;
+    void declare(api::StatusFields& f);
 
     bool isOfWorkers() const { return harm.isOfWorkers(); }
 };
@@ -81,9 +87,10 @@ struct ClosingCount {
     int64_t succeeded = 0;  // the number of journeys that succeeded
     int64_t begun = 0;      // all journeys begun, as failed ones may also have stored their work
     bool operator==(const ClosingCount&) const = default;
+    void declare(api::StatusFields& f);
 };
 
-enum class ClosingOutcome { Running, Passed, Failed, Unknown };
+SA_WORDS(ClosingOutcome, Running, Passed, Failed, Unknown);
 
 struct Closing {
     base::WallTime startedAt = {};
@@ -93,6 +100,7 @@ struct Closing {
     std::optional<base::WallTime> changedAt = {};  // when the counts last changed
     std::optional<base::WallTime> endedAt = {};
     bool operator==(const Closing&) const = default;
+    void declare(api::StatusFields& f);
 };
 
 struct Recovery {
@@ -105,6 +113,7 @@ struct Recovery {
     std::optional<Closing> closing = {};
     bool harmRemains = false;  // the run has left the application broken
     bool operator==(const Recovery&) const = default;
+    void declare(api::StatusFields& f);
 };
 
 }  // namespace chaos::run

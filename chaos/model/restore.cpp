@@ -5,20 +5,20 @@
 
 namespace chaos {
 
-void Restore::writeTo(base::Json& status) const {
-    if (!name.empty()) {
-        status["restored"] = {{"name", name}, {"generation", generation}};
-    }
+void Restore::declare(api::StatusFields& f) {
+    f.text("name", name, {63}, "Name of the restore.");
+    f.number("generation", generation, api::kCount,
+             "Generation of the spec that was restored. It starts no run.");
 }
 
-Restore restoreOf(const base::Json& object, bool seenBefore) {
+api::Part<Restore> restoreOf(const base::Json& object, const Restore& stored, bool seenBefore) {
     Restore out{.name = topology::labelOf(object, kRestoreLabel)};
     if (out.name.empty()) {
-        return out;
+        return {};
     }
     const auto generation = base::intAt(object, "/metadata/generation").value_or(1);
-    if (generation > 1 && base::textAt(object, "/status/restored/name") == out.name) {
-        out.generation = base::intAt(object, "/status/restored/generation").value_or(0);
+    if (generation > 1 && stored.name == out.name) {
+        out.generation = stored.generation;
     } else if (generation == 1 || seenBefore) {
         out.generation = generation;
     }

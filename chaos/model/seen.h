@@ -35,8 +35,9 @@ struct Run {
     bool deleting = false;
     std::optional<base::WallTime> deletedAt;  // set while `deleting` is true
     std::vector<std::string> finalizers;      // kHeldFinalizer and any finalizers of others
-    std::string abort;    // the reason from the abort annotation; empty if there is none
-    bool told = false;    // the run has the label that sets ChaosRunning on its application
+    std::string abort;  // the reason from the abort annotation; empty if there is none
+    bool hasRunningLabel =
+        false;            // the run has the label that sets ChaosRunning on its application
     bool paused = false;  // the run has the pause annotation, and starts nothing
     api::ChaosExperimentSpec spec;
     bool withoutFault = false;  // a control run: the same load, but no fault
@@ -139,10 +140,10 @@ struct RemovePolicy {
 struct HoldRun {  // adds kHeldFinalizer to the run, or removes it
     bool on = false;
 };
-struct UntellRun {};  // removes the label that sets ChaosRunning on the application
+struct RemoveRunningLabel {};  // removes the label that sets ChaosRunning on the application
 using Action = std::variant<CreateProbe, RemoveProbe, KillPod, EvictPod, RestartContainer,
                             PatchNode, SwitchPower, SwitchCable, CreatePolicy, RemovePolicy,
-                            HoldRun, UntellRun, AddInjector, AwaitEffect>;
+                            HoldRun, RemoveRunningLabel, AddInjector, AwaitEffect>;
 
 struct ActionResult {
     Action action;
@@ -183,7 +184,7 @@ struct Seen {
     std::optional<probe::Series> stepTail;
     std::vector<ActionResult> results;  // the results of the previous step's actions
     // Describes a read that the phase needs but the API server refused. If it is set, only the
-    // fields that needsToGiveBack() requests are valid.
+    // fields that needsToRevert() requests are valid.
     std::string refused;
     bool blind = false;  // those reads were refused too, so no revert can be confirmed
     std::optional<MakerSeen> maker = {};  // empty if the owner is gone or being deleted

@@ -43,7 +43,7 @@ void noteLook(Status& status, std::optional<base::WallTime> last, base::WallTime
         status.clockProblem = "the clock of the controller went back " +
                               std::to_string(millisBetween(now, *before)) + " ms during the run";
     }
-    if (now > *before + kOutOfSight) {
+    if (now > *before + kMaxPollInterval) {
         addGap(status, *before, now);
     }
 }

@@ -13,7 +13,7 @@ namespace chaos::run {
 
 // A longer interval between two polls is a gap. Polls are normally at most a second apart, plus the
 // time for the reads.
-inline constexpr std::chrono::seconds kOutOfSight{3};
+inline constexpr std::chrono::seconds kMaxPollInterval{3};
 
 // Records a poll at `now`, and any gap before it. `last` is this process's last poll whose result
 // was saved; without one, only the status counts. A clock that goes back sets status.clockProblem.

@@ -1,6 +1,7 @@
 // The `status` of a ChaosRun. It holds everything that a step of the run depends on, so that any
-// process can continue after another has died. Times have microsecond precision, and
-// parseStatus(toJson(s)) == s for every s. An empty JSON object is a new run in the phase Pending.
+// process can continue after another has died. Times have microsecond precision. The status is
+// written as a merge patch, so every list is always written, and a field that can be cleared is
+// written as null. An empty JSON object is a new run in the phase Pending.
 #pragma once
 
 #include <cstdint>
@@ -10,32 +11,25 @@
 #include <vector>
 
 #include "api/condition.h"
+#include "api/status/chaos_progress.h"
 #include "base/clock.h"
-#include "base/json_fwd.h"
 #include "chaos/model/recovery.h"
 #include "chaos/probe/ramp.h"
 #include "chaos/probe/samples.h"
 
 namespace chaos::run {
 
-enum class Phase {
-    Pending,
-    Predicting,
-    SteadyState,
-    Injecting,
-    Observing,
-    Reverting,
-    Verifying,
-    Done
-};
-const char* name(Phase phase);
+using Phase = api::ChaosPhase;
 
-enum class Verdict { Resilient, Degraded, Failed, Inconclusive };
-const char* name(Verdict verdict);
+SA_WORDS(Verdict, Resilient, Degraded, Failed, Inconclusive);
 
-// The reasons of a run that ended early, before it proved anything.
+// How well an expectation was met. Unknown means that an observation gap hides it (model/sight.h).
+SA_WORDS(Grade, Holds, Narrowly, Broken, Unknown);
+
+// The reasons of a run that ended early. The last two are stored as soon as the run is ended.
 inline constexpr const char* kAborted = "Aborted";
 inline constexpr const char* kAppChanged = "AppChanged";
+inline constexpr const char* kTooManyErrors = "TooManyErrors";
 
 struct Target {
     std::string name;
@@ -44,17 +38,16 @@ struct Target {
     std::string zone;
     std::string role;
     bool operator==(const Target&) const = default;
+    void declare(api::StatusFields& f);
 };
 
 // How far the deletion of a target is known to have progressed. Only Dead proves the kill.
-enum class Hit {
-    Pending,   // the target is chosen, and nothing more is known
-    Accepted,  // the API server accepted the run's delete
-    Deleting,  // the pod has a deletionTimestamp that is not older than Status::intentAt
-    Dead,      // the pod's containers ended, or the pod disappeared after the run's delete
-    Missed     // this run did not kill the pod; Evidence::message says why
-};
-const char* name(Hit hit);
+//   Pending: the target is chosen, and nothing more is known.
+//   Accepted: the API server accepted the run's delete.
+//   Deleting: the pod has a deletionTimestamp that is not older than Status::intentAt.
+//   Dead: the pod's containers ended, or the pod disappeared after the run's delete.
+//   Missed: this run did not kill the pod; Evidence::message says why.
+SA_WORDS(Hit, Pending, Accepted, Deleting, Dead, Missed);
 
 struct Evidence {
     std::string uid;
@@ -64,11 +57,11 @@ struct Evidence {
     std::optional<base::WallTime> deadAt;     // when the death was seen; recovery times start here
     std::string message;
     bool operator==(const Evidence&) const = default;
+    void declare(api::StatusFields& f);
 };
 
 // The state of an effect, which is a change that lasts until it is reverted (effects/effect.h).
-enum class EffectState { Pending, Applied, Reverted };
-const char* name(EffectState state);
+SA_WORDS(EffectState, Pending, Applied, Reverted);
 
 struct Effect {
     std::string kind;
@@ -78,6 +71,7 @@ struct Effect {
     std::optional<base::WallTime> appliedAt;
     std::optional<base::WallTime> revertedAt;
     bool operator==(const Effect&) const = default;
+    void declare(api::StatusFields& f);
 };
 
 // Ready pods of a zone, or of a tier, before the fault and as predicted after it.
@@ -87,6 +81,7 @@ struct Remains {
     int64_t after = 0;
     int64_t minimum = 0;  // the tier's minimum; 0 for a zone
     bool operator==(const Remains&) const = default;
+    void declare(api::StatusFields& f);
 };
 
 inline constexpr size_t kMaxNeighbours = 10;
@@ -107,6 +102,7 @@ struct Prediction {
     int64_t neighboursCount = 0;
     std::string message;  // a summary of the prediction for users
     bool operator==(const Prediction&) const = default;
+    void declare(api::StatusFields& f);
 };
 
 // The results of the requests in one phase: before, during or after the fault.
@@ -124,6 +120,7 @@ struct PhaseMeasure {
     int64_t slow = 0;                    // successful responses that took over a second
     int64_t slowMilliseconds = 0;        // from the first slow response to the last
     bool operator==(const PhaseMeasure&) const = default;
+    void declare(api::StatusFields& f);
 };
 
 // The ready pods that a zone lost, and when it recovered. A tier can recover overall while one of
@@ -138,6 +135,7 @@ struct ZoneMeasure {
     // upper bound.
     std::optional<int64_t> wholeAtLeastMilliseconds;
     bool operator==(const ZoneMeasure&) const = default;
+    void declare(api::StatusFields& f);
 };
 
 // The results during the fault at a view, which is an address behind the public one
@@ -152,6 +150,7 @@ struct ViewMeasure {
     int64_t p99Microseconds = 0;
     int64_t longestGapMilliseconds = 0;
     bool operator==(const ViewMeasure&) const = default;
+    void declare(api::StatusFields& f);
 };
 
 // The results of a ledger's writes from the start of the fault, and of its final read-back.
@@ -172,6 +171,7 @@ struct LedgerMeasure {
     std::string problem;
     std::vector<probe::ShardAccount> shards = {};
     bool operator==(const LedgerMeasure&) const = default;
+    void declare(api::StatusFields& f);
 };
 
 // The lower bound of a duration that ended in an observation gap. The field of Measurements that
@@ -180,6 +180,7 @@ struct Bound {
     std::string measure;
     int64_t atLeastMilliseconds = 0;
     bool operator==(const Bound&) const = default;
+    void declare(api::StatusFields& f);
 };
 
 // Requests counted in `during` that may belong to `after`, because the fault's end was not
@@ -188,6 +189,7 @@ struct Undecided {
     int64_t requests = 0;
     int64_t failed = 0;
     bool operator==(const Undecided&) const = default;
+    void declare(api::StatusFields& f);
 };
 
 // The duration and the peak of the errors, from the start of the fault to the end of the run. An
@@ -197,6 +199,7 @@ struct ErrorMeasure {
     int64_t peakRequests = 0;        // in the worst five seconds
     int64_t peakFailed = 0;
     bool operator==(const ErrorMeasure&) const = default;
+    void declare(api::StatusFields& f);
 };
 
 // The combined rate of a LoadStep's requests and the steady ones, and the errors after the step.
@@ -206,6 +209,7 @@ struct LoadStepMeasure {
     int64_t errorsAfterMilliseconds = 0;  // from the end of the step to the last failed request
     bool errorsEnded = true;              // the errors ended before the observation did
     bool operator==(const LoadStepMeasure&) const = default;
+    void declare(api::StatusFields& f);
 };
 
 struct StepMeasure {
@@ -213,6 +217,7 @@ struct StepMeasure {
     int64_t requests = 0;
     int64_t failed = 0;
     bool operator==(const StepMeasure&) const = default;
+    void declare(api::StatusFields& f);
 };
 
 // The results of one journey, from the start of the fault to the end of the run.
@@ -225,6 +230,7 @@ struct JourneyMeasure {
     std::optional<int64_t> sharedSessions = {};
     std::optional<int64_t> rejectedLogins = {};  // logins rejected while other sessions worked
     bool operator==(const JourneyMeasure&) const = default;
+    void declare(api::StatusFields& f);
 };
 
 // The names of the measurements that can have a Bound.
@@ -271,6 +277,7 @@ struct Measurements {
     // unless the measurement ended in an observation gap.
     int64_t atLeast(const std::string& measure, int64_t most) const;
     bool operator==(const Measurements&) const = default;
+    void declare(api::StatusFields& f);
 };
 
 // The autoscaler's reaction to a fault. Each time is when the event was first observed.
@@ -287,6 +294,7 @@ struct Scaling {
     int64_t direction = 0;                     // the sign of the last change: +1 or -1
     int64_t reversals = 0;                     // changes of direction while the load lasted
     bool operator==(const Scaling&) const = default;
+    void declare(api::StatusFields& f);
 };
 
 struct RampStep {
@@ -296,10 +304,11 @@ struct RampStep {
     int64_t p99Microseconds = 0;
     probe::StepOutcome outcome = probe::StepOutcome::Held;
     bool operator==(const RampStep&) const = default;
+    void declare(api::StatusFields& f);
 };
 
 // A sign that a tier is overloaded, from when it was first seen until it was last seen.
-enum class StrainKind { Restarted, NotReady, CpuLimit };
+SA_WORDS(StrainKind, Restarted, NotReady, CPULimit);
 struct Strain {
     std::string tier = {};
     StrainKind kind = StrainKind::Restarted;
@@ -307,6 +316,7 @@ struct Strain {
     base::WallTime to = {};
     std::string message = {};
     bool operator==(const Strain&) const = default;
+    void declare(api::StatusFields& f);
 };
 inline constexpr size_t kMaxStrains = 64;
 
@@ -319,6 +329,7 @@ struct RampResult {
     bool cpuObserved = false;  // the metrics API answered
     std::vector<Strain> strains;
     bool operator==(const RampResult&) const = default;
+    void declare(api::StatusFields& f);
 };
 
 struct BurstResult {
@@ -326,6 +337,7 @@ struct BurstResult {
     int64_t workersPeak = 0;
     std::optional<probe::BurstProgress> queue;  // empty until the burst is over
     bool operator==(const BurstResult&) const = default;
+    void declare(api::StatusFields& f);
 };
 
 // The number of ready pods in a zone from `time` on.
@@ -334,14 +346,16 @@ struct Readiness {
     std::string zone;
     int64_t ready = 0;
     bool operator==(const Readiness&) const = default;
+    void declare(api::StatusFields& f);
 };
 inline constexpr size_t kMaxReadiness = 300;
 
-// An observation gap: two consecutive polls that are more than kOutOfSight apart (model/sight.h).
+// An observation gap: two consecutive polls that are more than kMaxPollInterval apart (model/sight.h).
 struct Gap {
     base::WallTime from;
     base::WallTime to;
     bool operator==(const Gap&) const = default;
+    void declare(api::StatusFields& f);
 };
 inline constexpr size_t kMaxGaps = 32;
 
@@ -352,6 +366,7 @@ struct Comparison {
     std::string observed;
     std::optional<bool> holds;  // empty if an observation gap leaves it unknown
     bool operator==(const Comparison&) const = default;
+    void declare(api::StatusFields& f);
 };
 
 // The probe's series in columns, kept with the run: one entry per `stepSeconds`.
@@ -363,6 +378,7 @@ struct Columns {
     std::vector<int64_t> p50Microseconds;
     std::vector<int64_t> p99Microseconds;
     bool operator==(const Columns&) const = default;
+    void declare(api::StatusFields& f);
 };
 inline constexpr size_t kMaxColumns = 900;
 
@@ -370,6 +386,7 @@ struct TimelineEntry {
     base::WallTime time;
     std::string what;
     bool operator==(const TimelineEntry&) const = default;
+    void declare(api::StatusFields& f);
 };
 inline constexpr size_t kMaxTimeline = 100;
 
@@ -379,12 +396,10 @@ struct JudgedRelease {
     std::string image;
     std::string templateHash;  // the web template's hash; also covers ConfigMaps and Secrets
     bool operator==(const JudgedRelease&) const = default;
+    void declare(api::StatusFields& f);
 };
 
-struct Status {
-    Phase phase = Phase::Pending;
-    std::optional<base::WallTime> startedAt;  // when the run left Pending
-    std::optional<base::WallTime> abortAt;    // the run's hard time limit
+struct Status : api::ChaosProgress {
     std::optional<base::WallTime> phaseSince;
     std::optional<base::WallTime>
         steadySince;  // since when the application has been healthy, before the fault
@@ -428,6 +443,8 @@ struct Status {
     std::optional<Verdict> verdict;
     std::string reason;                // the verdict's cause, as one CamelCase word
     std::vector<std::string> reasons;  // the verdict's causes as sentences, with numbers
+    std::vector<Grade>
+        grades;  // one for each of `reasons`; empty if an older release judged the run
     std::vector<TimelineEntry> timeline;
     api::Conditions conditions;
     std::string busy = {};  // what else the application was doing before the fault
@@ -445,10 +462,9 @@ struct Status {
     std::vector<std::string> caveats = {};  // why the verdict may say less than it seems to
 
     bool operator==(const Status&) const = default;
+    void declare(api::StatusFields& f);
     void tell(base::WallTime now, std::string what);  // appends an entry to the timeline
+    std::string firstReason() const { return reasons.empty() ? "" : reasons.front(); }
 };
-
-Status parseStatus(const base::Json& status);
-base::Json toJson(const Status& status);
 
 }  // namespace chaos::run

@@ -24,7 +24,7 @@ void addWebPods(const topology::App& app, const std::vector<topology::Pod>& pods
     }
     for (const auto& zone : zones) {
         auto suffix = zone.empty() ? "" : "-" + zone;
-        if (out.size() < kMostPlaces) {
+        if (out.size() < kMaxPlaces) {
             out.push_back({kWeb + suffix, "http://" + app.name + "-web" + suffix + "." +
                                               app.namespace_ +
                                               ".svc:" + std::to_string(app.webPort) + path});

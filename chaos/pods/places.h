@@ -19,7 +19,7 @@
 namespace chaos::probes {
 
 // The maximum number of places. Further zones are not probed separately.
-inline constexpr size_t kMostPlaces = 12;
+inline constexpr size_t kMaxPlaces = 12;
 
 std::string urlOfPod(const topology::Pod& pod, int64_t port, const std::string& path);
 

@@ -1,8 +1,9 @@
 #include "chaos/probe/closing.h"
 
-#include <charconv>
 #include <optional>
 #include <utility>
+
+#include "base/decimal.h"
 
 namespace chaos::probe {
 namespace {
@@ -42,9 +43,7 @@ ClosingCheck::ClosingCheck(LoadOptions target, Script script, const base::Clock&
 ClosingAttempt ClosingCheck::attemptOf(const std::string& failure, const Values& values) const {
     ClosingAttempt out{.failedStep = failure};
     for (size_t index = 0; failure.empty() && index < before_.size(); ++index) {
-        const auto& digits = values.at(nameOfCount(index));
-        int64_t count = 0;
-        std::from_chars(digits.data(), digits.data() + digits.size(), count);
+        const auto count = base::leadingNumber(values.at(nameOfCount(index))).value_or(0);
         out.counted.push_back(count - before_[index]);
     }
     return out;

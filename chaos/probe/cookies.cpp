@@ -5,7 +5,7 @@
 #include <ctime>
 #include <utility>
 
-#include "base/lower_case.h"
+#include "base/text.h"
 
 namespace chaos::probe {
 namespace {
@@ -13,18 +13,13 @@ namespace {
 // The limit on the Cookie header's size, because servers reject longer ones.
 constexpr size_t kMaxCookieBytes = 16'384;
 
-std::string withoutBlanks(std::string_view text) {
-    text.remove_prefix(std::min(text.find_first_not_of(" \t"), text.size()));
-    return std::string(text.substr(0, text.find_last_not_of(" \t") + 1));
-}
-
 // Takes the next NAME=VALUE from `text`.
 std::pair<std::string, std::string> takeCookiePair(std::string_view& text) {
     const auto part = text.substr(0, text.find(';'));
     text.remove_prefix(std::min(part.size() + 1, text.size()));
     const auto equals = part.find('=');
-    return {withoutBlanks(part.substr(0, equals)),
-            equals == std::string_view::npos ? "" : withoutBlanks(part.substr(equals + 1))};
+    return {base::trimmed(part.substr(0, equals)),
+            equals == std::string_view::npos ? "" : base::trimmed(part.substr(equals + 1))};
 }
 
 bool isPastDate(std::string date, base::WallTime now) {
@@ -43,6 +38,7 @@ void CookieJar::set(std::string_view header, base::WallTime now) {
     while (!header.empty()) {
         const auto [attribute, argument] = takeCookiePair(header);
         if (base::lowerCase(attribute) == "max-age") {
+            // strtoll saturates, so a lifetime beyond 64 bits still keeps the cookie.
             expiredByAge = std::strtoll(argument.c_str(), nullptr, 10) <= 0;
         } else if (base::lowerCase(attribute) == "expires") {
             expiredByDate = isPastDate(argument, now);
@@ -61,11 +57,7 @@ std::optional<std::string> CookieJar::valueOf(const std::string& name) const {
 }
 
 std::string CookieJar::header() const {
-    std::string out;
-    for (const auto& [name, value] : cookies_) {
-        out.append(out.empty() ? "" : "; ").append(name).append("=").append(value);
-    }
-    return out;
+    return base::join(cookies_, "; ", [](const auto& one) { return one.first + "=" + one.second; });
 }
 
 }  // namespace chaos::probe

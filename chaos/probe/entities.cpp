@@ -4,6 +4,8 @@
 #include <cstdint>
 #include <map>
 
+#include "base/text.h"
+
 namespace chaos::probe {
 namespace {
 
@@ -26,18 +28,6 @@ uint32_t codePointOfEntity(std::string_view name) {
     return read.ptr == name.data() + name.size() && code <= 0x10FFFF ? code : 0;
 }
 
-void appendUtf8(std::string& out, uint32_t code) {
-    if (code < 0x80) {
-        out += static_cast<char>(code);
-        return;
-    }
-    uint32_t following = code < 0x800 ? 1 : code < 0x10000 ? 2 : 3;
-    out += static_cast<char>((0xFF80U >> following) | (code >> (6 * following)));
-    while (following-- > 0) {
-        out += static_cast<char>(0x80U | ((code >> (6 * following)) & 0x3FU));
-    }
-}
-
 }  // namespace
 
 std::string decodeEntities(std::string_view text) {
@@ -51,7 +41,7 @@ std::string decodeEntities(std::string_view text) {
             out += text.front();
             text.remove_prefix(1);
         } else {
-            appendUtf8(out, code);
+            base::appendUtf8(out, code);
             text.remove_prefix(end + 1);
         }
     }

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cctype>
 
-#include "base/lower_case.h"
+#include "base/text.h"
 
 namespace chaos::probe {
 namespace {

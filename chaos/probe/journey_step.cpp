@@ -5,7 +5,6 @@
 #include <string_view>
 
 #include "base/json.h"
-#include "base/lower_case.h"
 #include "base/percent.h"
 #include "base/text.h"
 #include "chaos/probe/entities.h"

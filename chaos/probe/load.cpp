@@ -16,7 +16,7 @@
 #include <map>
 #include <optional>
 
-#include "base/lower_case.h"
+#include "base/text.h"
 #include "chaos/probe/pile_up.h"
 #include "chaos/probe/ramp.h"
 #include "chaos/probe/redirects.h"

@@ -112,21 +112,21 @@ base::Result<std::string> secretVariable(const std::string& variable) {
 base::Result<chaos::probe::Script> scriptOf(const std::string& text, size_t index) {
     const auto json = base::parseJson(text);
     if (!json) {
-        return base::failWith(json.error());
+        return std::unexpected(json.error());
     }
     const auto journey = api::parseChaosJourney(*json);
     if (!journey) {
-        return base::failWith(journey.error());
+        return std::unexpected(journey.error());
     }
     if (const auto usable = api::checkJourney(*journey); !usable) {
-        return base::failWith(usable.error());
+        return std::unexpected(usable.error());
     }
     chaos::probe::Script out{.journey = *journey};
     for (const auto& key : api::secretKeysOf(*journey)) {
         const auto value = secretVariable("PROBE_JOURNEY_" + std::to_string(index) + "_" +
                                           std::to_string(out.secrets.size()));
         if (!value) {
-            return base::failWith(value.error());
+            return std::unexpected(value.error());
         }
         out.secrets[std::string(api::kSecretPrefix) + key] = *value;
     }

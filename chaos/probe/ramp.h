@@ -18,7 +18,7 @@ struct Ramp {
 };
 
 // The result of a ramp step. NotMeasured means that the probe itself was late too often.
-enum class StepOutcome { Held, Latency, Errors, NotMeasured };
+SA_WORDS(StepOutcome, Held, Latency, Errors, NotMeasured);
 
 struct JudgedStep {
     int64_t requests = 0;

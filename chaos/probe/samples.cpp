@@ -105,7 +105,7 @@ std::optional<ReadBack> readBackOf(const base::Json& line) {
     out.lost = lost.value_or(0);
     out.doubled = base::intAt(line, "/doubled").value_or(0);
     for (const auto& shard : base::arrayAt(line, "/shards")) {
-        if (out.shards.size() == kMostShardAccounts) {
+        if (out.shards.size() == kMaxShardAccounts) {
             return std::nullopt;
         }
         auto count = [&](const char* place) {
@@ -113,33 +113,6 @@ std::optional<ReadBack> readBackOf(const base::Json& line) {
         };
         out.shards.push_back({base::textAt(shard, "/0").substr(0, 63), count("/1"), count("/2"),
                               count("/3"), count("/4")});
-    }
-    return out;
-}
-
-using BurstCount = std::pair<const char*, int64_t BurstProgress::*>;
-using OptionalBurstCount = std::pair<const char*, std::optional<int64_t> BurstProgress::*>;
-constexpr std::array kBurstCounts{
-    BurstCount{"published", &BurstProgress::published},
-    BurstCount{"publishMilliseconds", &BurstProgress::publishMilliseconds},
-    BurstCount{"backlogBefore", &BurstProgress::backlogBefore},
-    BurstCount{"backlogPeak", &BurstProgress::backlogPeak},
-    BurstCount{"backlogLast", &BurstProgress::backlogLast},
-    BurstCount{"waitingMilliseconds", &BurstProgress::waitingMilliseconds},
-    BurstCount{"consumersBefore", &BurstProgress::consumersBefore},
-    BurstCount{"consumersPeak", &BurstProgress::consumersPeak}};
-constexpr std::array kOptionalBurstCounts{
-    OptionalBurstCount{"clearedMilliseconds", &BurstProgress::clearedMilliseconds},
-    OptionalBurstCount{"moreConsumersMilliseconds", &BurstProgress::moreConsumersMilliseconds},
-    OptionalBurstCount{"deadLettered", &BurstProgress::deadLettered}};
-
-BurstProgress burstOf(const base::Json& json) {
-    BurstProgress out{.problem = base::textAt(json, "/problem")};
-    for (const auto& [field, member] : kBurstCounts) {
-        out.*member = base::intAt(json, std::string("/") + field).value_or(0);
-    }
-    for (const auto& [field, member] : kOptionalBurstCounts) {
-        out.*member = base::intAt(json, std::string("/") + field);
     }
     return out;
 }
@@ -163,7 +136,7 @@ Series* seriesOf(const std::string& view, Series& all) {
             return &known.series;
         }
     }
-    return all.views.size() < kMostViews ? &all.views.emplace_back(View{view, {}}).series : nullptr;
+    return all.views.size() < kMaxViews ? &all.views.emplace_back(View{view, {}}).series : nullptr;
 }
 
 bool takeNames(const base::Json& names, Series& all) {
@@ -203,7 +176,7 @@ bool takeLine(const base::Json& line, Series& all) {
         return true;
     }
     if (const auto* burst = base::at(line, "/burst")) {
-        series.burst = burstOf(*burst);
+        series.burst = api::fromJson<BurstProgress>(*burst);
         return true;
     }
     if (base::at(line, "/readBack") != nullptr) {
@@ -313,16 +286,7 @@ std::string writeReadBack(const ReadBack& found, const std::string& view) {
 }
 
 std::string writeBurst(const BurstProgress& progress) {
-    base::Json burst{{"problem", progress.problem}};
-    for (const auto& [field, member] : kBurstCounts) {
-        burst[field] = progress.*member;
-    }
-    for (const auto& [field, member] : kOptionalBurstCounts) {
-        if (const auto& value = progress.*member) {
-            burst[field] = *value;
-        }
-    }
-    return base::dumpJson(base::Json{{"burst", burst}});
+    return base::dumpJson(base::Json{{"burst", api::toJson(progress)}});
 }
 
 std::string writeRelayed(int64_t connections) {

@@ -36,6 +36,7 @@
 #include <string_view>
 #include <vector>
 
+#include "api/status/fields.h"
 #include "base/clock.h"
 #include "base/result.h"
 #include "chaos/probe/histogram.h"
@@ -67,8 +68,8 @@ inline constexpr std::chrono::milliseconds kSlow{1000};
 // If the probe begins a request later than this, its results for that second count as unobserved.
 inline constexpr std::chrono::milliseconds kBlind{500};
 
-inline constexpr size_t kMostViews = 32;  // further views count as malformed lines
-inline constexpr size_t kMostShardAccounts = 256;
+inline constexpr size_t kMaxViews = 32;  // further views count as malformed lines
+inline constexpr size_t kMaxShardAccounts = 256;
 
 struct Header {
     base::WallTime startedAt;
@@ -117,6 +118,7 @@ struct ShardAccount {
     int64_t failed = 0;
     int64_t longestGapMilliseconds = 0;
     bool operator==(const ShardAccount&) const = default;
+    void declare(api::StatusFields& f);
 };
 
 // The result of a ledger reading its records back. The counts are meaningless if `problem` is set.
@@ -145,6 +147,7 @@ struct BurstProgress {
     std::optional<int64_t> deadLettered = {};  // empty if dead letters could not be counted
     std::string problem = {};
     bool operator==(const BurstProgress&) const = default;
+    void declare(api::StatusFields& f);
 };
 
 // The last attempt of the closing check (closing.h).

@@ -6,7 +6,7 @@
 namespace chaos::probe {
 namespace {
 
-base::Failure<base::Error> wrong(std::string_view text, const std::string& why) {
+std::unexpected<base::Error> wrong(std::string_view text, const std::string& why) {
     return base::fail("\"" + std::string(text) + "\": " + why + "; give http://HOST[:PORT][/PATH]");
 }
 

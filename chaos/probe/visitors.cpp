@@ -156,7 +156,7 @@ base::Result<NamedUrl> parseNamedUrl(const std::string& text) {
     }
     auto url = parseUrl(std::string_view(text).substr(equals + 1));
     if (!url) {
-        return base::failWith(url.error());
+        return std::unexpected(url.error());
     }
     return NamedUrl{text.substr(0, equals), *url};
 }

@@ -36,14 +36,13 @@ std::string experimentHash(const base::Json& spec) {
     return base::shortDigest(text);
 }
 
-base::Json regressionOf(const base::Json& accepted, const base::Json& statistics,
-                        bool isComparable) {
-    const auto change =
-        isComparable ? compare(parseStatistics(accepted), parseStatistics(statistics))
-                     : Regression{.message =
-                                      "the baseline is from before an edit of the experiment: "
-                                      "set a new one with kubectl scalableapp chaos accept"};
-    return {{"verdict", change.verdict}, {"message", change.message}};
+Regression regressionOf(const Statistics& accepted, const Statistics& now, bool isComparable) {
+    if (!isComparable) {
+        return {.message =
+                    "the baseline is from before an edit of the experiment: set a new one with "
+                    "kubectl scalableapp chaos accept"};
+    }
+    return compare(withConsistentCounts(accepted), now);
 }
 
 }  // namespace chaos::report

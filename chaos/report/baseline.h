@@ -4,6 +4,7 @@
 #include <string>
 
 #include "base/json_fwd.h"
+#include "chaos/model/statistics.h"
 
 namespace chaos::report {
 
@@ -12,7 +13,6 @@ std::string experimentHash(const base::Json& spec);
 
 // Returns `status.regression`. `isComparable` says that the baseline is from the current
 // experiment.
-base::Json regressionOf(const base::Json& accepted, const base::Json& statistics,
-                        bool isComparable);
+Regression regressionOf(const Statistics& accepted, const Statistics& now, bool isComparable);
 
 }  // namespace chaos::report

@@ -5,16 +5,14 @@
 #include <utility>
 #include <vector>
 
-#include "base/json_fwd.h"
-#include "chaos/model/recovery.h"
+#include "chaos/report/report.h"
 
 namespace chaos::report {
 
-// These read the `findings` and `caveats` of `holder`, such as a report or a schedule's status.
-std::vector<run::Finding> findingsIn(const base::Json& holder);
-std::vector<std::string> caveatsIn(const base::Json& holder);
-// Copies a ChaosRun's findings and caveats to `holder`, and removes a field if the run has none.
-void putFindingsAndCaveats(const base::Json& run, base::Json& holder);
+// Adds the lists `findings` and `caveats` to a JSON report, unless they are empty.
+void putFindingsAndCaveats(const std::vector<run::Finding>& findings,
+                           const std::vector<std::string>& caveats, base::Json& out);
+// Returns a finding as the JSON reports publish it, which is with all of its fields.
 base::Json findingJson(const run::Finding& finding);
 
 // A finding, merged over all the runs that reported its reason.
@@ -40,12 +38,13 @@ std::string remedyLine(const run::Finding& finding);
 std::pair<std::string, std::string> findingProperty(const run::Finding& finding);
 
 // Returns the text to append to a verdict, such as "; finding CPULimit: EVIDENCE; caveat: TEXT".
-std::string notesAfterVerdict(const base::Json& holder);
+std::string notesAfterVerdict(const std::vector<run::Finding>& findings,
+                              const std::vector<std::string>& caveats);
 
 // Describes what a ChaosRun left broken, with the repair command. Returns "" if no harm remains.
 std::string remainingHarm(const base::Json& run);
 
-// A labelled line for each harm, each repair and the closing check of a document.
-std::vector<std::pair<std::string, std::string>> recoveryLines(const base::Json& document);
+// Returns a line for each harm, each repair and the closing check.
+LabelledLines recoveryLines(const run::Status& status);
 
 }  // namespace chaos::report

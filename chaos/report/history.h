@@ -8,18 +8,20 @@
 
 #include <vector>
 
-#include "base/json.h"
+#include "chaos/model/schedule_status.h"
+#include "chaos/report/statistics.h"
 
 namespace chaos::report {
 
 // Returns the finished `runs` from the period in which no run has been deleted, given the history
 // limits `resilient` and `others`. `runs` may be in any order.
-std::vector<base::Json> complete(const std::vector<base::Json>& runs, int64_t resilient,
-                                 int64_t others);
+std::vector<RunResult> complete(const std::vector<RunResult>& runs, int64_t resilient,
+                                int64_t others);
 
 // Sets `statistics`, `accepted` and `regression` in a schedule's status, from the API objects
-// `schedule` and `runs`. Runs from before an edit of the experiment do not count.
+// `schedule` and `runs`. Runs from before an edit of the experiment do not count. On entry,
+// `status.accepted` is the stored baseline.
 void addHistory(const base::Json& schedule, const std::vector<base::Json>& runs,
-                base::Json& status);
+                ScheduleStatus& status);
 
 }  // namespace chaos::report

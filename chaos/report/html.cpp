@@ -1,13 +1,11 @@
 // The page: everything in one file, nothing fetched, readable without scripts and on paper.
 #include "chaos/report/html.h"
 
-#include <array>
-#include <cstdio>
+#include <format>
 
 #include "base/clock.h"
 #include "chaos/report/findings.h"
 #include "chaos/report/report.h"
-#include "chaos/report/statistics.h"
 #include "chaos/report/throughput.h"
 #include "chaos/report/traffic.h"
 #include "chaos/verdict/compare.h"
@@ -58,182 +56,157 @@ table{display:block;overflow-x:auto}}
 @media print{body{max-width:none}details{display:none}}
 )css";
 
-std::string fixed(double value, const char* format) {
-    std::array<char, 48> text{};
-    std::snprintf(text.data(), text.size(), format, value);
-    return text.data();
+std::string countCell(int64_t count) {
+    return cell(std::to_string(count), "n");
 }
 
-std::string seconds(const base::Json& json, const std::string& pointer) {
-    auto value = base::intAt(json, pointer);
-    return value ? fixed(static_cast<double>(*value) / 1000, "%.1f s") : "";
+std::string figureRow(const std::string& label, const std::string& value) {
+    return "<tr>" + cell(label) + cell(value, "n") + "</tr>";
 }
 
-// "2.1 to 18.0 s" where nobody watched when it ended.
-std::string span(const base::Json& document, const char* measure) {
-    auto found = spanOf(document, measure);
-    return found ? verdict::range(*found) : "";
+std::string milliseconds(int64_t microseconds) {
+    return microseconds == 0 ? "\xe2\x80\x93"
+                             : std::format("{:.1f} ms", static_cast<double>(microseconds) / 1000);
 }
 
-std::string milliseconds(const base::Json& json, const std::string& pointer) {
-    auto value = base::intAt(json, pointer).value_or(0);
-    return value == 0 ? "\xe2\x80\x93" : fixed(static_cast<double>(value) / 1000, "%.1f ms");
+// Returns the cells with the median, the 99th percentile and the longest gap of a phase or a view.
+std::string latencyCells(const auto& measure) {
+    return cell(milliseconds(measure.p50Microseconds), "n") +
+           cell(milliseconds(measure.p99Microseconds), "n") +
+           cell(verdict::seconds(measure.longestGapMilliseconds), "n");
 }
 
-std::string sinceFault(const base::Json& document, const std::string& stamp) {
-    base::WallTime zero;
-    base::WallTime time;
-    if (!base::parseTime(base::textAt(document, "/intentAt"), zero) ||
-        !base::parseTime(stamp, time)) {
-        return stamp.size() > 19 ? stamp.substr(11, 8) : stamp;
-    }
-    return fixed(base::secondsBetween(zero, time), "%+.1f s");
+// A drill between regions only writes. It sends no requests, and records no single write.
+bool isDrill(const Report& report) {
+    return report.fault == "RegionDrill";
 }
 
-std::string header(const base::Json& document) {
-    auto verdict = base::textAt(document, "/verdict");
-    auto zone = base::textAt(document, "/spec/target/zone");
-    auto driver = base::textAt(document, "/driver");
-    auto release = releaseText(document);
-    const auto rollout = rolloutText(document);
-    return "<header><span class=\"badge " + escaped(verdict) + "\">" + escaped(verdict) +
-           "</span><div><h1>" + escaped(base::textAt(document, "/fault")) + " of " +
-           escaped(base::textAt(document, "/app")) + (zone.empty() ? "" : " in " + escaped(zone)) +
-           "</h1><p class=\"sub\">run " + escaped(base::textAt(document, "/namespace")) + "/" +
-           escaped(base::textAt(document, "/name")) + ", " +
-           escaped(base::textAt(document, "/startedAt").substr(0, 19)) + " UTC" +
-           (release.empty() ? "" : ", release " + escaped(release)) +
-           (rollout.empty() ? "" : ", web pods rolled out " + escaped(rollout)) +
-           (driver.empty() ? "" : ", by " + escaped(driver)) + ", " +
-           escaped(base::textAt(document, "/reason")) + "</p></div></header>\n";
+std::string header(const Report& report) {
+    const auto ifSet = [](const char* prefix, const std::string& text) {
+        return text.empty() ? "" : prefix + text;
+    };
+    const auto title = report.fault + " of " + report.app + ifSet(" in ", report.zone);
+    const auto subtitle = std::format("run {}/{}, {} UTC{}{}{}, {}", report.namespace_, report.name,
+                                      startText(report), ifSet(", release ", releaseText(report)),
+                                      ifSet(", web pods rolled out ", rolloutText(report)),
+                                      ifSet(", by ", report.driver), report.reason);
+    return std::format(
+        "<header><span class=\"badge {0}\">{0}</span><div><h1>{1}</h1><p "
+        "class=\"sub\">{2}</p></div></header>\n",
+        api::word(report.verdict), escaped(title), escaped(subtitle));
 }
 
-std::string reasons(const base::Json& document) {
-    const auto summary = errorSummary(document);
+std::string reasons(const Report& report) {
+    const auto summary = errorSummary(report);
     std::string out = summary.empty() ? "" : "<p><b>" + escaped(summary) + "</b></p>";
     out += "<ul class=\"reasons\">";
-    bool open = base::textAt(document, "/verdict") == "Inconclusive";
-    size_t index = 0;
-    for (const auto& item : base::arrayAt(document, "/reasons")) {
-        auto reason = item.is_string() ? item.get<std::string>() : "";
-        const bool broken = isBrokenReason(document, index++);
-        out += std::string("<li class=\"") + (open ? "open" : (broken ? "broken" : "holds")) +
-               "\">" + escaped(reason) + "</li>";
+    for (size_t i = 0; i < report.reasons.size(); ++i) {
+        const auto grade =
+            report.verdict == run::Verdict::Inconclusive ? run::Grade::Unknown : report.gradeOf(i);
+        out += std::format("<li class=\"{}\">{}</li>",
+                           grade == run::Grade::Holds     ? "holds"
+                           : grade == run::Grade::Unknown ? "open"
+                                                          : "broken",
+                           escaped(report.reasons[i]));
     }
     out += "</ul>\n";
-    for (const auto& step : nextSteps(document)) {
+    for (const auto& step : nextSteps(report)) {
         out += "<p>" + escaped(step) + "</p>\n";
     }
     std::vector<SharedFinding> fixes;
-    addFindings(findingsIn(document), "", fixes);
+    addFindings(report.findings, "", fixes);
     return out + findingsHtml(fixes);
 }
 
-std::string tiles(const base::Json& document) {
-    std::string m = "/measurements/";
-    auto gap = seconds(document, m + "during/longestGapMilliseconds");
-    auto lost = base::intAt(document, m + "writes/lost");
-    auto undelivered = base::intAt(document, m + "messages/lost");
-    // One moment, counted from one other, as in the comparison below.
-    const char* whole =
-        spanOf(document, run::kWholeAfterEnd) ? run::kWholeAfterEnd : run::kWholeAfterDelete;
-    auto out = tile(span(document, run::kDetected), "until it was detected") +
-               tile(span(document, whole), verdict::since(whole)) +
-               tile(gap, "longest time without a response") +
-               tile(span(document, run::kFailover), "until another pod was the primary") +
-               tile(seconds(document, m + "writes/longestGapMilliseconds"),
-                    "longest time without a write") +
-               tile(lost ? std::to_string(*lost) : "", "acknowledged writes lost") +
-               tile(seconds(document, m + "messages/longestGapMilliseconds"),
-                    "longest time without a message") +
-               tile(undelivered ? std::to_string(*undelivered) : "", "confirmed messages lost");
+std::string tiles(const Report& report) {
+    if (!report.measurements) {
+        return "";
+    }
+    const auto& all = *report.measurements;
+    const auto duration = [&](const char* measure, const std::optional<int64_t>& most,
+                              const std::string& caption) {
+        return most ? tile(verdict::took(all, measure, *most), caption) : "";
+    };
+    const auto ledgerTiles = [](const std::optional<run::LedgerMeasure>& ledger, const char* gap,
+                                const char* lost) {
+        return ledger ? tile(verdict::seconds(ledger->longestGapMilliseconds), gap) +
+                            tile(ledger->lost ? std::to_string(*ledger->lost) : "", lost)
+                      : "";
+    };
+    const auto [measure, recovery] = verdict::recovery(all);
+    const auto out =
+        duration(run::kDetected, all.detectedMilliseconds, "until it was detected") +
+        duration(measure, recovery, verdict::since(measure)) +
+        tile(isDrill(report) ? "" : verdict::seconds(all.during.longestGapMilliseconds),
+             "longest time without a response") +
+        duration(run::kFailover, all.failoverMilliseconds, "until another pod was the primary") +
+        ledgerTiles(all.writes, "longest time without a write", "acknowledged writes lost") +
+        ledgerTiles(all.messages, "longest time without a message", "confirmed messages lost");
     return out.empty() ? "" : "<div class=\"tiles\">" + out + "</div>\n";
 }
 
-std::string comparison(const base::Json& document) {
-    const auto& lines = base::arrayAt(document, "/comparison");
-    if (lines.empty()) {
-        auto said = base::textAt(document, "/prediction/message");
-        return said.empty() ? "" : "<h2>Predicted</h2><p>" + escaped(said) + "</p>\n";
+std::string comparison(const run::Status& status) {
+    if (status.comparison.empty()) {
+        const auto predicted = status.prediction ? status.prediction->message : "";
+        return predicted.empty() ? "" : "<h2>Predicted</h2><p>" + escaped(predicted) + "</p>\n";
     }
     std::string out =
         "<h2>Predicted and observed</h2><table><tr><th></th><th>predicted</th>"
         "<th>observed</th><th></th></tr>";
-    for (const auto& line : lines) {
-        auto holds = base::boolAt(line, "/holds");
-        bool open = base::textAt(line, "/predicted") == run::kNotKnown;
-        out += "<tr>" + cell(base::textAt(line, "/what")) + cell(base::textAt(line, "/predicted")) +
-               cell(base::textAt(line, "/observed")) +
+    for (const auto& [what, predicted, observed, holds] : status.comparison) {
+        out += "<tr>" + cell(what) + cell(predicted) + cell(observed) +
                (holds ? cell(*holds ? "as predicted" : "not as predicted", *holds ? "yes" : "no")
-                      : cell(open ? "nothing predicted" : "could not be checked")) +
+                      : cell(predicted == run::kNotKnown ? "nothing predicted"
+                                                         : "could not be checked")) +
                "</tr>";
     }
     return out + "</table>\n";
 }
 
-std::string phases(const base::Json& document) {
-    if (base::at(document, "/measurements/during") == nullptr) {
-        return "";
-    }
-    std::string out =
-        "<h2>What clients saw</h2><table><tr><th></th><th class=\"n\">seconds</th><th "
-        "class=\"n\">requests</th><th class=\"n\">failed</th><th class=\"n\">errors</th><th "
-        "class=\"n\">median</th><th class=\"n\">99 %</th><th class=\"n\">longest gap</th></tr>";
-    for (const char* phase : {"before", "during", "after"}) {
-        std::string p = std::string("/measurements/") + phase + "/";
-        auto count = [&](const char* field) {
-            return base::intAt(document, p + field).value_or(0);
-        };
-        auto requests = count("requests");
-        auto percent = requests == 0 ? 0.0
-                                     : 100.0 * static_cast<double>(count("failed")) /
-                                           static_cast<double>(requests);
-        out += "<tr>" + cell(std::string(phase) + " the fault") +
-               cell(std::to_string(count("seconds")), "n") + cell(std::to_string(requests), "n") +
-               cell(std::to_string(count("failed")), "n") + cell(fixed(percent, "%.2f %%"), "n") +
-               cell(milliseconds(document, p + "p50Microseconds"), "n") +
-               cell(milliseconds(document, p + "p99Microseconds"), "n") +
-               cell(seconds(document, p + "longestGapMilliseconds"), "n") + "</tr>";
-    }
-    return out + "</table>\n";
+std::string phases(const run::Measurements& all) {
+    const auto row = [](const char* name, const run::PhaseMeasure& phase) {
+        const double percent = phase.requests == 0 ? 0.0
+                                                   : 100.0 * static_cast<double>(phase.failed) /
+                                                         static_cast<double>(phase.requests);
+        return "<tr>" + cell(name) + countCell(phase.seconds) + countCell(phase.requests) +
+               countCell(phase.failed) + cell(std::format("{:.2f} %", percent), "n") +
+               latencyCells(phase) + "</tr>";
+    };
+    return "<h2>What clients saw</h2><table><tr><th></th><th class=\"n\">seconds</th><th "
+           "class=\"n\">requests</th><th class=\"n\">failed</th><th class=\"n\">errors</th><th "
+           "class=\"n\">median</th><th class=\"n\">99 %</th><th class=\"n\">longest gap</th></tr>" +
+           row("before the fault", all.before) + row("during the fault", all.during) +
+           row("after the fault", all.after) + "</table>\n";
 }
 
-std::string ledger(const base::Json& document, const char* pointer, const char* title) {
-    const auto* all = base::at(document, pointer);
-    if (all == nullptr) {
+std::string ledger(const Report& report, const std::optional<run::LedgerMeasure>& all,
+                   const char* title) {
+    if (!all) {
         return "";
     }
-    std::string out = std::string("<h2>") + title + "</h2><table>";
-    auto row = [&](const char* what, const std::string& value) {
-        out += "<tr>" + cell(what) + cell(value, "n") + "</tr>";
-    };
-    auto count = [&](const char* field) {
-        auto number = base::intAt(*all, field);
-        return number ? std::to_string(*number) : "not known";
-    };
-    row("longest time without an acknowledgement", seconds(*all, "/longestGapMilliseconds"));
-    if (base::textAt(document, "/fault") != "RegionDrill") {
-        row("attempted since the fault began", count("/writes"));
-        row("of them without an acknowledgement in time", count("/failed"));
-        row("median time to an acknowledgement", milliseconds(*all, "/p50Microseconds"));
-        row("99 %", milliseconds(*all, "/p99Microseconds"));
+    auto out = figureRow("longest time without an acknowledgement",
+                         verdict::seconds(all->longestGapMilliseconds));
+    if (!isDrill(report)) {
+        out += figureRow("attempted since the fault began", std::to_string(all->writes));
+        out += figureRow("of them without an acknowledgement in time", std::to_string(all->failed));
+        out += figureRow("median time to an acknowledgement", milliseconds(all->p50Microseconds));
+        out += figureRow("99 %", milliseconds(all->p99Microseconds));
     }
-    row("acknowledged in the whole run", count("/acknowledged"));
-    row("of them lost", count("/lost"));
-    if (base::intAt(*all, "/doubled").value_or(0) > 0) {
-        row("delivered more than once", count("/doubled"));
+    out += figureRow("acknowledged in the whole run", countOrUnknown(all->acknowledged));
+    out += figureRow("of them lost", countOrUnknown(all->lost));
+    if (all->doubled > 0) {
+        out += figureRow("delivered more than once", countOrUnknown(all->doubled));
     }
-    for (const auto& shard : base::arrayAt(*all, "/shards")) {
-        row(base::textAt(shard, "/name").c_str(), shardOutcome(shard));
+    for (const auto& shard : all->shards) {
+        out += figureRow(shard.name, shardOutcome(shard));
     }
-    auto problem = base::textAt(*all, "/problem");
-    return out + "</table>" +
-           (problem.empty() ? "" : "<p>Not read back: " + escaped(problem) + "</p>") + "\n";
+    return std::format(
+        "<h2>{}</h2><table>{}</table>{}\n", title, out,
+        all->problem.empty() ? "" : "<p>Not read back: " + escaped(all->problem) + "</p>");
 }
 
-std::string views(const base::Json& document) {
-    const auto& all = base::arrayAt(document, "/measurements/views");
-    if (all.empty()) {
+std::string views(const run::Measurements& all) {
+    if (all.views.empty()) {
         return "";
     }
     std::string out =
@@ -241,55 +214,49 @@ std::string views(const base::Json& document) {
         "class=\"n\">requests</th><th class=\"n\">failed</th><th class=\"n\">failed before</th><th "
         "class=\"n\">after</th><th class=\"n\">median</th><th class=\"n\">99 %</th><th "
         "class=\"n\">longest gap</th></tr>";
-    auto row = [&](const std::string& name, const base::Json& view, int64_t before, int64_t after) {
-        auto count = [&](const char* pointer) { return base::intAt(view, pointer).value_or(0); };
-        out += "<tr>" + cell(name) + cell(std::to_string(count("/requests")), "n") +
-               cell(std::to_string(count("/failed")), "n") + cell(std::to_string(before), "n") +
-               cell(std::to_string(after), "n") +
-               cell(milliseconds(view, "/p50Microseconds"), "n") +
-               cell(milliseconds(view, "/p99Microseconds"), "n") +
-               cell(seconds(view, "/longestGapMilliseconds"), "n") + "</tr>";
+    const auto row = [&](const std::string& name, const auto& during, int64_t before,
+                         int64_t after) {
+        out += "<tr>" + cell(name) + countCell(during.requests) + countCell(during.failed) +
+               countCell(before) + countCell(after) + latencyCells(during) + "</tr>";
     };
-    auto failed = [](const base::Json& in, const char* pointer) {
-        return base::intAt(in, pointer).value_or(0);
-    };
-    const auto* visitors = base::at(document, "/measurements/during");
-    row("visitors", visitors == nullptr ? base::Json::object() : *visitors,
-        failed(document, "/measurements/before/failed"),
-        failed(document, "/measurements/after/failed"));
-    for (const auto& view : all) {
-        row(base::textAt(view, "/name"), view, failed(view, "/failedBefore"),
-            failed(view, "/failedAfter"));
+    row("visitors", all.during, all.before.failed, all.after.failed);
+    for (const auto& view : all.views) {
+        row(view.name, view, view.failedBefore, view.failedAfter);
     }
     return out + "</table>\n";
 }
 
-std::string zones(const base::Json& document) {
-    const auto& all = base::arrayAt(document, "/measurements/zones");
-    if (all.empty()) {
+std::string zones(const run::Measurements& all) {
+    if (all.zones.empty()) {
         return "";
     }
     std::string out =
         "<h2>Zones that lost pods</h2><table><tr><th></th><th class=\"n\">ready before</th><th "
         "class=\"n\">fewest</th><th class=\"n\">recovered, after the fault "
         "began</th></tr>";
-    for (const auto& zone : all) {
-        auto count = [&](const char* pointer) {
-            return cell(std::to_string(base::intAt(zone, pointer).value_or(0)), "n");
-        };
-        auto whole = base::intAt(zone, "/wholeMilliseconds");
-        auto least = base::intAt(zone, "/wholeAtLeastMilliseconds");
-        out +=
-            "<tr>" + cell(base::textAt(zone, "/zone")) + count("/readyBefore") +
-            count("/readyLowest") +
-            cell(whole ? verdict::range({least.value_or(*whole), *whole}) : "not by the end", "n") +
-            "</tr>";
+    for (const auto& zone : all.zones) {
+        const auto whole = zone.wholeMilliseconds;
+        out += "<tr>" + cell(zone.zone) + countCell(zone.readyBefore) +
+               countCell(zone.readyLowest) +
+               cell(whole ? verdict::range({zone.wholeAtLeastMilliseconds.value_or(*whole), *whole})
+                          : "not by the end",
+                    "n") +
+               "</tr>";
     }
     return out + "</table>\n";
 }
 
-std::string labelledTable(const char* title,
-                          const std::vector<std::pair<std::string, std::string>>& lines) {
+std::string measurementTables(const Report& report) {
+    if (!report.measurements) {
+        return "";
+    }
+    const auto& all = *report.measurements;
+    return (isDrill(report) ? "" : phases(all)) +
+           ledger(report, all.writes, "Written into the database") +
+           ledger(report, all.messages, "Sent through the queue") + views(all) + zones(all);
+}
+
+std::string labelledTable(const char* title, const LabelledLines& lines) {
     std::string rows;
     for (const auto& [name, value] : lines) {
         rows += "<tr>" + cell(name) + cell(value) + "</tr>";
@@ -297,45 +264,34 @@ std::string labelledTable(const char* title,
     return rows.empty() ? "" : std::string("<h2>") + title + "</h2><table>" + rows + "</table>\n";
 }
 
-std::string scaling(const base::Json& document) {
-    if (base::at(document, "/scaling") == nullptr) {
-        return "";
-    }
-    base::WallTime load;
-    bool known = base::parseTime(base::textAt(document, "/scaling/loadAt"), load);
-    std::string out = "<h2>Autoscaling, timed from the start of the load</h2><table>";
-    auto row = [&](const char* what, const char* pointer) {
-        base::WallTime when;
-        bool there = base::parseTime(base::textAt(document, pointer), when);
-        out += "<tr>" + cell(what) +
-               cell(there && known ? fixed(base::secondsBetween(load, when), "%.1f s") : "never",
-                    "n") +
-               "</tr>";
+std::string scaling(const run::Scaling& all) {
+    const auto row = [&](const char* event, const std::optional<base::WallTime>& time) {
+        return figureRow(event,
+                         time && all.loadAt
+                             ? std::format("{:.1f} s", base::secondsBetween(*all.loadAt, *time))
+                             : "never");
     };
-    row("a metric was over its target", "/scaling/metricAt");
-    row("a scale-up was requested", "/scaling/desiredAt");
-    row("all new pods were ready", "/scaling/readyAt");
-    row("latency was normal again", "/scaling/calmAt");
-    row("a scale-down was requested", "/scaling/scaledInAt");
-    auto count = [&](const char* pointer) {
-        return std::to_string(base::intAt(document, pointer).value_or(0));
-    };
-    out += "<tr>" + cell("desired replicas: before, at most, at the end") +
-           cell(count("/scaling/before") + ", " + count("/scaling/peak") + ", " +
-                    count("/scaling/last"),
-                "n") +
-           "</tr><tr>" + cell("changes of direction under load") +
-           cell(count("/scaling/reversals"), "n") + "</tr>";
-    return out + "</table>\n";
+    return "<h2>Autoscaling, timed from the start of the load</h2><table>" +
+           row("a metric was over its target", all.metricAt) +
+           row("a scale-up was requested", all.desiredAt) +
+           row("all new pods were ready", all.readyAt) +
+           row("latency was normal again", all.calmAt) +
+           row("a scale-down was requested", all.scaledInAt) +
+           figureRow("desired replicas: before, at most, at the end",
+                     std::format("{}, {}, {}", all.before, all.peak, all.last)) +
+           figureRow("changes of direction under load", std::to_string(all.reversals)) +
+           "</table>\n";
 }
 
-std::string events(const base::Json& document) {
+std::string events(const run::Status& status) {
     std::string out =
         "<h2>What happened</h2><table><tr><th class=\"n\">since the fault</th>"
         "<th></th></tr>";
-    for (const auto& entry : base::arrayAt(document, "/timeline")) {
-        out += "<tr>" + cell(sinceFault(document, base::textAt(entry, "/time")), "n") +
-               cell(base::textAt(entry, "/what")) + "</tr>";
+    for (const auto& [time, what] : status.timeline) {
+        const auto when =
+            status.intentAt ? std::format("{:+.1f} s", base::secondsBetween(*status.intentAt, time))
+                            : base::formatMicroTime(time).substr(11, 8);
+        out += "<tr>" + cell(when, "n") + cell(what) + "</tr>";
     }
     return out + "</table>\n";
 }
@@ -375,24 +331,20 @@ std::string warningBox(const std::string& text) {
 }
 
 std::string html(const base::Json& document) {
-    auto title = base::textAt(document, "/fault") + " of " + base::textAt(document, "/app") + ": " +
-                 base::textAt(document, "/verdict");
-    auto picture = timelinePicture(document);
+    const Report report(document);
+    const auto picture = timelinePicture(report);
     return page(
-        title,
-        warningBox(base::textAt(document, "/warning")) + header(document) + reasons(document) +
-            tiles(document) +
+        std::format("{} of {}: {}", report.fault, report.app, api::word(report.verdict)),
+        warningBox(report.warning) + header(report) + reasons(report) + tiles(report) +
             (picture.empty() ? ""
                              : "<h2>Over time</h2><figure><div class=\"wide\">" + picture +
                                    "</div><div class=\"narrow\">" +
-                                   timelinePicture(document, kPhoneWidth) + "</div></figure>\n") +
-            labelledTable("After the fault", recoveryLines(document)) +
-            labelledTable("Throughput", throughputLines(document)) +
-            labelledTable("Requests since the fault began", trafficLines(document)) +
-            comparison(document) + phases(document) +
-            ledger(document, "/measurements/writes", "Written into the database") +
-            ledger(document, "/measurements/messages", "Sent through the queue") + views(document) +
-            zones(document) + scaling(document) + events(document) +
+                                   timelinePicture(report, kPhoneWidth) + "</div></figure>\n") +
+            labelledTable("After the fault", recoveryLines(report)) +
+            labelledTable("Throughput", throughputLines(report)) +
+            labelledTable("Requests since the fault began", trafficLines(report)) +
+            comparison(report) + measurementTables(report) +
+            (report.scaling ? scaling(*report.scaling) : "") + events(report) +
             "<details><summary>All figures as JSON</summary><pre>" +
             escaped(base::dumpJsonPretty(document)) +
             "</pre></details>\n<script type=\"application/json\" id=\"report\">" +

@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
-#include <cstdio>
+#include <format>
 #include <map>
 
 #include "base/clock.h"
@@ -20,15 +20,7 @@ constexpr double kBetween = 42;
 constexpr std::array kColours{"#2563eb", "#ca8a04", "#16a34a", "#7c3aed", "#64748b", "#ea580c"};
 
 std::string number(double value) {
-    std::array<char, 32> text{};
-    std::snprintf(text.data(), text.size(), "%.1f", value);
-    return text.data();
-}
-
-std::optional<base::WallTime> time(const base::Json& json, const char* pointer) {
-    base::WallTime out;
-    auto text = base::stringAt(json, pointer).value_or("");
-    return base::parseTime(text, out) ? std::optional(out) : std::nullopt;
+    return std::format("{:.1f}", value);
 }
 
 // 1, 2 or 5 times a power of ten, about a fifth of the range.
@@ -45,23 +37,20 @@ double niceStep(double range) {
 
 class Picture {
   public:
-    Picture(const base::Json& document, double width)
-        : document_(document), width_(width), right_(width - kMargin) {
-        start_ = time(document, "/series/startedAt");
-        zero_ = time(document, "/intentAt");
-    }
+    Picture(const run::Status& status, double width)
+        : status_(status),
+          series_(status.series.value_or(run::Columns())),
+          width_(width),
+          right_(width - kMargin) {}
 
     std::string draw() {
-        const auto& sent = base::arrayAt(document_, "/series/sent");
-        step_ = static_cast<double>(base::intAt(document_, "/series/stepSeconds").value_or(1));
-        if (!start_ || sent.empty() || step_ <= 0) {
+        step_ = static_cast<double>(series_.stepSeconds);
+        if (!series_.startedAt || series_.sent.empty() || step_ <= 0) {
             return "";
         }
-        if (!zero_) {
-            zero_ = start_;
-        }
-        from_ = base::secondsBetween(*zero_, *start_);
-        to_ = from_ + step_ * static_cast<double>(sent.size());
+        zero_ = status_.intentAt.value_or(*series_.startedAt);
+        from_ = moment(*series_.startedAt);
+        to_ = from_ + step_ * static_cast<double>(series_.sent.size());
         band();
         load();
         latency();
@@ -80,15 +69,19 @@ class Picture {
     double x(double seconds) const {
         return kLeft + (seconds - from_) / (to_ - from_) * (right_ - kLeft);
     }
-    double moment(base::WallTime at) const { return base::secondsBetween(*zero_, at); }
+    double moment(base::WallTime at) const { return base::secondsBetween(zero_, at); }
 
-    // What is no number is unknown, as where the probe was blind.
-    std::vector<double> seriesOf(const char* pointer) const {
-        std::vector<double> out;
-        for (const auto& one : base::arrayAt(document_, pointer)) {
-            out.push_back(one.is_number() ? one.get<double>() : -1);
+    static std::vector<double> seriesOf(const std::vector<int64_t>& column) {
+        return {column.begin(), column.end()};
+    }
+
+    // Returns the seconds from the fault to the last death of a target, or -1 if none died.
+    double lastDeath() const {
+        double last = -1;
+        for (const auto& evidence : status_.evidence) {
+            last = evidence.deadAt ? std::max(last, moment(*evidence.deadAt)) : last;
         }
-        return out;
+        return last;
     }
 
     void line(double x1, double y1, double x2, double y2, const std::string& style) {
@@ -124,20 +117,13 @@ class Picture {
 
     // The time in which the fault was in force.
     void band() {
-        auto end = time(document_, "/revertedAt");
+        auto end = status_.revertedAt;
         double first = 0;
-        double last = 0;
-        for (const auto& effect : base::arrayAt(document_, "/effects")) {
-            if (auto gone = time(effect, "/revertedAt")) {
-                end = gone;
-            }
+        double last = lastDeath();
+        for (const auto& effect : status_.effects) {
+            end = effect.revertedAt ? effect.revertedAt : end;
         }
-        for (const auto& evidence : base::arrayAt(document_, "/evidence")) {
-            if (auto dead = time(evidence, "/deadAt")) {
-                last = std::max(last, moment(*dead));
-            }
-        }
-        if (end && !base::arrayAt(document_, "/effects").empty()) {
+        if (end && !status_.effects.empty()) {
             last = std::max(last, moment(*end));
         }
         last = std::min(std::max(last, first + 0.3), to_);
@@ -147,8 +133,8 @@ class Picture {
     }
 
     void load() {
-        auto sent = seriesOf("/series/sent");
-        auto failed = seriesOf("/series/failed");
+        auto sent = seriesOf(series_.sent);
+        auto failed = seriesOf(series_.failed);
         double top = 1;
         for (double one : sent) {
             top = std::max(top, one / step_);
@@ -185,8 +171,8 @@ class Picture {
     }
 
     void latency() {
-        auto p50 = seriesOf("/series/p50Microseconds");
-        auto p99 = seriesOf("/series/p99Microseconds");
+        auto p50 = seriesOf(series_.p50Microseconds);
+        auto p99 = seriesOf(series_.p99Microseconds);
         double most = 100'000;
         for (double one : p99) {
             most = std::max(most, one);
@@ -232,14 +218,10 @@ class Picture {
     void pods() {
         std::map<std::string, std::vector<std::pair<double, double>>> zones;
         double top = 1;
-        for (const auto& change : base::arrayAt(document_, "/readiness")) {
-            auto at = time(change, "/time");
-            auto ready = static_cast<double>(base::intAt(change, "/ready").value_or(0));
-            if (at) {
-                zones[base::stringAt(change, "/zone").value_or("")].emplace_back(moment(*at),
-                                                                                 ready);
-                top = std::max(top, ready);
-            }
+        for (const auto& change : status_.readiness) {
+            const auto ready = static_cast<double>(change.ready);
+            zones[change.zone].emplace_back(moment(change.time), ready);
+            top = std::max(top, ready);
         }
         // A pod that was not placed yet is in no zone, and never ready there.
         std::erase_if(zones, [&](const auto& one) {
@@ -290,8 +272,8 @@ class Picture {
         line(kLeft, y, right_, y, "class=\"axis\"");
     }
 
-    void mark(const char* pointer, const std::string& label, int row) {
-        if (auto at = time(document_, pointer)) {
+    void mark(const std::optional<base::WallTime>& at, const std::string& label, int row) {
+        if (at) {
             markAt(moment(*at), label, row);
         }
     }
@@ -312,26 +294,20 @@ class Picture {
 
     void marks() {
         markAt(0, "fault", 0);
-        double death = -1;
-        for (const auto& evidence : base::arrayAt(document_, "/evidence")) {
-            if (auto dead = time(evidence, "/deadAt")) {
-                death = std::max(death, moment(*dead));
-            }
-        }
-        if (death >= 0) {
+        if (const double death = lastDeath(); death >= 0) {
             markAt(death, "last pod stopped", 1);
         }
-        if (!base::arrayAt(document_, "/effects").empty()) {
-            mark("/revertedAt", "reverted", 0);
+        if (!status_.effects.empty()) {
+            mark(status_.revertedAt, "reverted", 0);
         }
-        mark("/wholeAt", "recovered", 2);
+        mark(status_.wholeAt, "recovered", 2);
     }
 
-    const base::Json& document_;
+    const run::Status& status_;
+    run::Columns series_;
     double width_;
     double right_;
-    std::optional<base::WallTime> start_;
-    std::optional<base::WallTime> zero_;
+    base::WallTime zero_;
     double step_ = 1;
     double from_ = 0;
     double to_ = 1;
@@ -340,8 +316,8 @@ class Picture {
 
 }  // namespace
 
-std::string timelinePicture(const base::Json& document, double width) {
-    return Picture(document, width).draw();
+std::string timelinePicture(const run::Status& status, double width) {
+    return Picture(status, width).draw();
 }
 
 }  // namespace chaos::report

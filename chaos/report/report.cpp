@@ -1,19 +1,21 @@
 #include "chaos/report/report.h"
 
 #include <array>
-#include <cstdio>
+#include <format>
+#include <map>
 
+#include "base/text.h"
 #include "chaos/report/findings.h"
+#include "chaos/report/reason_text.h"
 #include "chaos/report/throughput.h"
 #include "chaos/report/traffic.h"
 #include "chaos/verdict/compare.h"
 #include "chaos/verdict/expectations.h"
-#include "chaos/verdict/starvation.h"
 
 namespace chaos::report {
 namespace {
 
-// What a report takes over from the run's status as it is.
+// The parts that the JSON report copies verbatim, so that it adds no field that a run lacks.
 constexpr std::array kParts{
     "startedAt",    "intentAt",      "deadline",      "detectedAt",     "wholeAt",     "failoverAt",
     "primary",      "newPrimary",    "observedUntil", "revertedAt",     "completedAt", "seed",
@@ -22,15 +24,13 @@ constexpr std::array kParts{
     "clockProblem", "measurements",  "series",        "timeline",       "ramp",        "burst",
     "release",      "appGeneration", "recovery",      "newTemplateHash"};
 
-std::string xmlCase(const std::string& suite, const std::string& reason, bool broken) {
-    auto end = std::min(reason.find(" holds"), reason.find(" is broken"));
-    auto name = reason.substr(0, end == std::string::npos ? std::string::npos : end);
-    std::string out =
-        "    <testcase classname=\"" + escaped(suite) + "\" name=\"" + escaped(name) + "\"";
-    if (!broken) {
-        return out + "/>\n";
-    }
-    return out + ">\n      <failure message=\"" + escaped(reason) + "\"/>\n    </testcase>\n";
+// Returns a test case. `element` is "failure" or "error", or empty if the case has passed.
+std::string xmlCase(const std::string& suite, const std::string& name, std::string_view element,
+                    const std::string& message) {
+    return std::format(R"(    <testcase classname="{}" name="{}")", escaped(suite), escaped(name)) +
+           (element.empty() ? "/>\n"
+                            : std::format(">\n      <{} message=\"{}\"/>\n    </testcase>\n",
+                                          element, escaped(message)));
 }
 
 // A null in a status only clears a field.
@@ -40,83 +40,105 @@ base::Json withoutClearedFields(const base::Json& value) {
     return out;
 }
 
-std::string padded(const std::string& text, size_t width) {
-    return text.size() >= width ? text : text + std::string(width - text.size(), ' ');
-}
-
-std::string finding(const base::Json& line) {
-    auto holds = base::boolAt(line, "/holds");
-    if (!holds) {
-        return base::textAt(line, "/predicted") == run::kNotKnown ? "" : " (could not be checked)";
+std::string comparisonNote(const run::Comparison& line) {
+    if (!line.holds) {
+        return line.predicted == run::kNotKnown ? "" : " (could not be checked)";
     }
-    return *holds ? "" : " not as predicted";
+    return *line.holds ? "" : " not as predicted";
 }
 
-std::string viewLines(const base::Json& document) {
-    const auto& all = base::arrayAt(document, "/measurements/views");
-    std::string out = all.empty() ? "" : "\n" + padded("SEEN AT", 36) + "FAILED DURING THE FAULT\n";
-    auto line = [&](const std::string& name, const base::Json& of) {
-        auto count = [&](const char* field) {
-            return std::to_string(base::intAt(of, field).value_or(0));
-        };
-        out += padded(name, 36) + count("/failed") + " of " + count("/requests") + "\n";
+std::string viewLines(const run::Status& status) {
+    if (!status.measurements || status.measurements->views.empty()) {
+        return "";
+    }
+    const auto line = [](const std::string& name, const auto& counts) {
+        return std::format("{:36}{} of {}\n", name, counts.failed, counts.requests);
     };
-    const auto* visitors = base::at(document, "/measurements/during");
-    if (!all.empty() && visitors != nullptr) {
-        line("visitors", *visitors);
-    }
-    for (const auto& view : all) {
-        line(base::textAt(view, "/name"), view);
+    auto out = std::format("\n{:36}FAILED DURING THE FAULT\n", "SEEN AT") +
+               line("visitors", status.measurements->during);
+    for (const auto& view : status.measurements->views) {
+        out += line(view.name, view);
     }
     return out;
 }
 
-// Of the application's throughput and data, as people ask for it: how long, and how many.
-std::vector<std::pair<std::string, std::string>> figureLines(const base::Json& document) {
-    auto out = throughputLines(document);
-    if (auto release = releaseText(document); !release.empty()) {
+// Returns the figures about the application's throughput and data.
+LabelledLines figureLines(const run::Status& status) {
+    auto out = throughputLines(status);
+    if (auto release = releaseText(status); !release.empty()) {
         out.emplace(out.begin(), "release", std::move(release));
     }
-    if (auto rollout = rolloutText(document); !rollout.empty()) {
+    if (auto rollout = rolloutText(status); !rollout.empty()) {
         out.emplace_back("web pods rolled out", std::move(rollout));
     }
-    const auto recovery = recoveryLines(document);
-    out.insert(out.end(), recovery.begin(), recovery.end());
-    const auto traffic = trafficLines(document);
-    out.insert(out.end(), traffic.begin(), traffic.end());
-    auto tell = [&](const char* pointer, const char* gap, const char* lost) {
-        if (const auto* of = base::at(document, pointer)) {
-            auto longest = base::intAt(*of, "/longestGapMilliseconds").value_or(0);
-            auto count = base::intAt(*of, "/lost");
-            out.emplace_back(gap, verdict::fixed(static_cast<double>(longest) / 1000, 1));
-            out.emplace_back(lost, count ? std::to_string(*count) : "not known");
-        }
-    };
-    tell("/measurements/writes", "seconds without writes", "acknowledged writes lost");
-    for (const auto& shard : base::arrayAt(document, "/measurements/writes/shards")) {
-        out.emplace_back("writes to " + base::textAt(shard, "/name"), shardOutcome(shard));
+    out.append_range(recoveryLines(status));
+    if (!status.measurements) {
+        return out;
     }
-    tell("/measurements/messages", "seconds without messages", "confirmed messages lost");
+    out.append_range(trafficLines(status));
+    const auto addLedger = [&](const run::LedgerMeasure& ledger, const char* gap,
+                               const char* lost) {
+        out.emplace_back(
+            gap, verdict::fixed(static_cast<double>(ledger.longestGapMilliseconds) / 1000, 1));
+        out.emplace_back(lost, countOrUnknown(ledger.lost));
+    };
+    if (const auto& writes = status.measurements->writes) {
+        addLedger(*writes, "seconds without writes", "acknowledged writes lost");
+        for (const auto& shard : writes->shards) {
+            out.emplace_back("writes to " + shard.name, shardOutcome(shard));
+        }
+    }
+    if (const auto& messages = status.measurements->messages) {
+        addLedger(*messages, "seconds without messages", "confirmed messages lost");
+    }
     return out;
 }
 
-std::string xmlProperties(const base::Json& document) {
-    auto properties = figureLines(document);
-    if (auto summary = errorSummary(document); !summary.empty()) {
+std::string xmlProperties(const Report& report) {
+    auto properties = figureLines(report);
+    if (auto summary = errorSummary(report); !summary.empty()) {
         properties.emplace(properties.begin(), "errors", summary);
     }
-    if (auto warning = base::textAt(document, "/warning"); !warning.empty()) {
-        properties.emplace(properties.begin(), "warning", warning);
+    if (!report.warning.empty()) {
+        properties.emplace(properties.begin(), "warning", report.warning);
     }
-    for (const auto& one : findingsIn(document)) {
+    for (const auto& one : report.findings) {
         properties.push_back(findingProperty(one));
     }
     std::string out;
     for (const auto& [name, value] : properties) {
-        out +=
-            "      <property name=\"" + escaped(name) + "\" value=\"" + escaped(value) + "\"/>\n";
+        out += std::format("      <property name=\"{}\" value=\"{}\"/>\n", escaped(name),
+                           escaped(value));
     }
     return out.empty() ? "" : "    <properties>\n" + out + "    </properties>\n";
+}
+
+// An unknown result is an error, because a build server must not take it for a pass.
+std::string xmlSuite(const Report& report) {
+    const auto suite = report.namespace_ + "/" + report.name;
+    std::string cases;
+    std::vector<std::string_view> elements;
+    const auto add = [&](const std::string& name, const char* element, const std::string& message) {
+        cases += xmlCase(suite, name, element, message);
+        elements.emplace_back(element);
+    };
+    if (report.verdict == run::Verdict::Inconclusive) {
+        add("conclusive", "error", report.reason + ": " + report.firstReason());
+    } else {
+        for (size_t i = 0; i < report.reasons.size(); ++i) {
+            const auto grade = report.gradeOf(i);
+            add(expectationIn(report.reasons[i]),
+                grade == run::Grade::Holds     ? ""
+                : grade == run::Grade::Unknown ? "error"
+                                               : "failure",
+                report.reasons[i]);
+        }
+    }
+    return std::format(
+        "  <testsuite name=\"{}\" tests=\"{}\" failures=\"{}\" errors=\"{}\" "
+        "timestamp=\"{}\">\n{}{}  </testsuite>\n",
+        escaped(suite), elements.size(), std::ranges::count(elements, "failure"),
+        std::ranges::count(elements, "error"), startText(report), xmlProperties(report), cases);
 }
 
 }  // namespace
@@ -148,93 +170,95 @@ std::string escaped(const std::string& text) {
     return out;
 }
 
-bool isBrokenReason(const base::Json& document, size_t index) {
-    const auto word = base::textAt(document, "/verdict");
-    const auto reason = base::textAt(document, "/reasons/" + std::to_string(index));
-    // The first reason has decided the verdict, whatever its words.
-    return (index == 0 && (word == "Failed" || word == "Degraded")) ||
-           reason.find(" is broken") != std::string::npos ||
-           reason.find("was degraded") != std::string::npos ||
-           reason.find("ended early") != std::string::npos;
+Report::Report(const base::Json& document)
+    : run::Status(api::fromJson<run::Status>(document)),
+      namespace_(base::textAt(document, "/namespace")),
+      name(base::textAt(document, "/name")),
+      app(base::textAt(document, "/app")),
+      fault(base::textAt(document, "/fault")),
+      zone(base::textAt(document, "/spec/target/zone")),
+      warning(base::textAt(document, "/warning")) {}
+
+run::Grade Report::gradeOf(size_t index) const {
+    return grades.size() == reasons.size() ? grades.at(index) : guessGrade(*this, index);
 }
 
-std::vector<std::string> nextSteps(const base::Json& document) {
+base::Json withSortedKeys(const base::Json& object) {
+    return object.get<std::map<std::string, base::Json>>();
+}
+
+std::vector<std::string> nextSteps(const Report& report) {
     std::vector<std::string> out;
-    if (base::boolAt(document, "/recovery/harmRemains") == true) {
-        out.push_back(
-            "The application is still broken. To repair it: kubectl scalableapp restart " +
-            base::textAt(document, "/app") + " -n " + base::textAt(document, "/namespace"));
+    if (report.recovery && report.recovery->harmRemains) {
+        out.push_back(std::format(
+            "The application is still broken. To repair it: kubectl scalableapp restart {} -n {}",
+            report.app, report.namespace_));
     }
-    const auto word = base::textAt(document, "/verdict");
-    if (word != "Resilient" && base::textAt(document, "/phase") == "Done") {
-        out.push_back("What to do about " + base::textAt(document, "/reason") +
-                      ": docs/reasons.md#" +
-                      (word == "Inconclusive" ? "inconclusive-chaos-runs" : "chaos-verdicts"));
+    if (report.verdict != run::Verdict::Resilient && report.isDone()) {
+        out.push_back(std::format("What to do about {}: docs/reasons.md#{}", report.reason,
+                                  report.verdict == run::Verdict::Inconclusive
+                                      ? "inconclusive-chaos-runs"
+                                      : "chaos-verdicts"));
     }
     return out;
 }
 
-std::string rolloutText(const base::Json& document) {
-    const auto next = base::textAt(document, "/newTemplateHash");
-    return next.empty() ? ""
-                        : "from " + base::textAt(document, "/release/templateHash") + " to " + next;
+std::string rolloutText(const run::Status& status) {
+    return status.newTemplateHash.empty()
+               ? ""
+               : std::format("from {} to {}", status.release ? status.release->templateHash : "",
+                             status.newTemplateHash);
 }
 
-std::string errorSummary(const base::Json& document) {
-    const auto* measured = base::at(document, "/measurements/errors");
-    if (measured == nullptr) {
+std::string errorSummary(const run::Status& status) {
+    if (!status.measurements || !status.measurements->errors) {
         return "";
     }
-    auto number = [&](const char* field) { return base::intAt(*measured, field).value_or(0); };
-    const run::ErrorMeasure errors{.lastedMilliseconds = number("/lastedMilliseconds"),
-                                   .peakRequests = number("/peakRequests"),
-                                   .peakFailed = number("/peakFailed")};
+    const auto& errors = *status.measurements->errors;
     return verdict::errorDuration(errors) +
            (errors.peakFailed == 0 ? "" : "; " + verdict::errorPeak(errors));
 }
 
-std::string releaseText(const base::Json& document) {
-    const auto image = base::textAt(document, "/release/image");
-    if (image.empty()) {
+std::string releaseText(const run::Status& status) {
+    const auto& release = status.release;
+    if (!release || release->image.empty()) {
         return "";
     }
-    const auto number = base::intAt(document, "/release/number").value_or(0);
-    return (number == 0 ? image : std::to_string(number) + " (" + image + ")") + ", generation " +
-           std::to_string(base::intAt(document, "/appGeneration").value_or(0));
+    return std::format("{}, generation {}",
+                       release->number == 0
+                           ? release->image
+                           : std::format("{} ({})", release->number, release->image),
+                       status.appGeneration);
 }
 
 std::string warningOf(const base::Json& run) {
-    std::string out;
-    for (const auto& caveat : caveatsOf(run)) {
-        out += (out.empty() ? "" : "; ") + caveat;
-    }
-    return out;
-}
-
-bool mayHaveMissedItsFault(const base::Json& run) {
-    return !unreachedWarning(run).empty();
+    return base::join(caveatsOf(run), "; ");
 }
 
 base::Json document(const base::Json& run) {
-    auto status = run.value("status", base::Json::object());
-    auto spec = run.value("spec", base::Json::object());
+    const auto status = api::statusIn<run::Status>(run);
+    const auto caveats = caveatsOf(run, status);
     base::Json out{{"schema", "scalableapp.dev/chaos-report/v1"},
                    {"namespace", base::textAt(run, "/metadata/namespace")},
                    {"name", base::textAt(run, "/metadata/name")},
                    {"uid", base::textAt(run, "/metadata/uid")},
-                   {"app", base::textAt(spec, "/app")},
-                   {"fault", base::textAt(spec, "/fault/type")},
-                   {"phase", base::textAt(status, "/phase", "Pending")}};
-    if (auto warning = warningOf(run); !warning.empty()) {
-        out["warning"] = std::move(warning);
+                   {"app", base::textAt(run, "/spec/app")},
+                   {"fault", base::textAt(run, "/spec/fault/type")},
+                   {"phase", api::word(status.phase)}};
+    if (!caveats.empty()) {
+        out["warning"] = base::join(caveats, "; ");
     }
-    out["verdict"] = base::textAt(status, "/verdict", "Inconclusive");
-    out["reason"] = base::textAt(status, "/reason", "NotFinished");
-    out["reasons"] = base::arrayAt(status, "/reasons");
-    putFindingsAndCaveats(run, out);
-    out["spec"] = std::move(spec);
+    out["verdict"] = api::word(status.verdict.value_or(run::Verdict::Inconclusive));
+    out["reason"] = status.reason.empty() || !status.verdict ? "NotFinished" : status.reason;
+    out["reasons"] = status.reasons;
+    for (const auto grade : status.grades) {
+        out["grades"].push_back(api::word(grade));
+    }
+    putFindingsAndCaveats(status.findings, caveats, out);
+    out["spec"] = run.value("spec", base::Json::object());
+    const auto stored = run.value("status", base::Json::object());
     for (const auto* part : kParts) {
-        if (const auto found = status.find(part); found != status.end() && !found->is_null()) {
+        if (const auto found = stored.find(part); found != stored.end() && !found->is_null()) {
             out[part] = found->is_object() ? withoutClearedFields(*found) : *found;
         }
     }
@@ -242,91 +266,62 @@ base::Json document(const base::Json& run) {
 }
 
 std::string junit(const std::vector<base::Json>& documents) {
-    std::string suites;
+    std::string out = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"chaos\">\n";
     for (const auto& one : documents) {
-        auto suite = base::textAt(one, "/namespace") + "/" + base::textAt(one, "/name");
-        auto verdict = base::textAt(one, "/verdict");
-        std::string cases;
-        size_t tests = 0;
-        size_t failures = 0;
-        size_t errors = 0;
-        for (const auto& item : base::arrayAt(one, "/reasons")) {
-            auto reason = item.is_string() ? item.get<std::string>() : "";
-            if (verdict == "Inconclusive") {
-                continue;
-            }
-            const bool broken = isBrokenReason(one, tests++);
-            failures += broken ? 1U : 0U;
-            cases += xmlCase(suite, reason, broken);
-        }
-        if (verdict == "Inconclusive") {
-            // Neither passed nor failed: a build server must not take it for a pass.
-            ++tests;
-            ++errors;
-            std::string why = base::textAt(one, "/reasons/0");
-            cases += "    <testcase classname=\"" + escaped(suite) +
-                     "\" name=\"conclusive\">\n      <error message=\"" +
-                     escaped(base::textAt(one, "/reason") + ": " + why) + "\"/>\n    </testcase>\n";
-        }
-        suites += "  <testsuite name=\"" + escaped(suite) + "\" tests=\"" + std::to_string(tests) +
-                  "\" failures=\"" + std::to_string(failures) + "\" errors=\"" +
-                  std::to_string(errors) + "\" timestamp=\"" +
-                  escaped(base::textAt(one, "/startedAt").substr(0, 19)) + "\">\n" +
-                  xmlProperties(one) + cases + "  </testsuite>\n";
+        out += xmlSuite(Report(one));
     }
-    return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"chaos\">\n" + suites +
-           "</testsuites>\n";
+    return out + "</testsuites>\n";
 }
 
 std::string text(const base::Json& document) {
-    const auto warning = base::textAt(document, "/warning");
-    std::string out = (warning.empty() ? "" : "Warning: " + warning + "\n") +
-                      base::textAt(document, "/fault") + " of " + base::textAt(document, "/app") +
-                      ", run " + base::textAt(document, "/name") + ": " +
-                      base::textAt(document, "/verdict") + " (" +
-                      base::textAt(document, "/reason") + ")\n";
-    if (auto summary = errorSummary(document); !summary.empty()) {
+    const Report report(document);
+    std::string out = report.warning.empty() ? "" : "Warning: " + report.warning + "\n";
+    out += std::format("{} of {}, run {}: {} ({})\n", report.fault, report.app, report.name,
+                       api::word(report.verdict), report.reason);
+    if (auto summary = errorSummary(report); !summary.empty()) {
         out += "  " + summary + "\n";
     }
-    for (const auto& reason : base::arrayAt(document, "/reasons")) {
-        out += "  " + (reason.is_string() ? reason.get<std::string>() : "") + "\n";
-    }
-    for (const auto& step : nextSteps(document)) {
-        out += "  " + step + "\n";
+    for (const auto& lines : {report.reasons, nextSteps(report)}) {
+        for (const auto& line : lines) {
+            out += "  " + line + "\n";
+        }
     }
     std::vector<SharedFinding> fixes;
-    addFindings(findingsIn(document), "", fixes);
+    addFindings(report.findings, "", fixes);
     out += (fixes.empty() ? "" : "\n") + findingsText(fixes);
-    const auto& lines = base::arrayAt(document, "/comparison");
-    if (!lines.empty()) {
-        out += "\n" + padded("", 36) + padded("PREDICTED", 18) + "OBSERVED\n";
+    if (!report.comparison.empty()) {
+        out += std::format("\n{:36}{:18}OBSERVED\n", "", "PREDICTED");
     }
-    for (const auto& line : lines) {
-        const std::string found = finding(line);
-        out += padded(base::textAt(line, "/what"), 36) +
-               padded(base::textAt(line, "/predicted"), 18) +
-               padded(base::textAt(line, "/observed"), found.empty() ? 0 : 18) + found + "\n";
+    for (const auto& line : report.comparison) {
+        const auto note = comparisonNote(line);
+        out +=
+            std::format("{:36}{:18}{}\n", line.what, line.predicted,
+                        note.empty() ? line.observed : std::format("{:18}{}", line.observed, note));
     }
-    const auto figures = figureLines(document);
+    const auto figures = figureLines(report);
     out += figures.empty() ? "" : "\n";
     for (const auto& [name, value] : figures) {
-        out += padded(name + " ", 36) + value + "\n";
+        out += std::format("{:35} {}\n", name, value);
     }
-    const auto& timeline = base::arrayAt(document, "/timeline");
-    out += viewLines(document) + (timeline.empty() ? "" : "\n");
-    for (const auto& entry : timeline) {
-        auto time = base::textAt(entry, "/time");
-        out += (time.size() > 11 ? time.substr(11, 12) : time) + "  " +
-               base::textAt(entry, "/what") + "\n";
+    out += viewLines(report) + (report.timeline.empty() ? "" : "\n");
+    for (const auto& entry : report.timeline) {
+        out +=
+            std::format("{}  {}\n", base::formatMicroTime(entry.time).substr(11, 12), entry.what);
     }
     return out;
 }
 
-std::string shardOutcome(const base::Json& shard) {
-    auto count = [&](const char* field) { return base::intAt(shard, field).value_or(0); };
-    return std::to_string(count("/lost")) + " of " + std::to_string(count("/acknowledged")) +
-           " lost, " + std::to_string(count("/failed")) + " failed, longest gap " +
-           verdict::fixed(static_cast<double>(count("/longestGapMilliseconds")) / 1000, 1) + " s";
+std::string shardOutcome(const probe::ShardAccount& shard) {
+    return std::format("{} of {} lost, {} failed, longest gap {}", shard.lost, shard.acknowledged,
+                       shard.failed, verdict::seconds(shard.longestGapMilliseconds));
+}
+
+std::string countOrUnknown(const std::optional<int64_t>& count) {
+    return count ? std::to_string(*count) : "not known";
+}
+
+std::string startText(const run::Status& status) {
+    return status.startedAt ? base::formatMicroTime(*status.startedAt).substr(0, 19) : "";
 }
 
 }  // namespace chaos::report

@@ -2,13 +2,13 @@
 
 #include <algorithm>
 #include <array>
+#include <format>
 #include <utility>
 
 #include "api/chaos.h"
 #include "chaos/report/findings.h"
 #include "chaos/report/html.h"
 #include "chaos/report/report.h"
-#include "chaos/report/statistics.h"
 #include "chaos/verdict/expectations.h"
 
 namespace chaos::report {
@@ -29,17 +29,17 @@ bool isSameExperiment(const base::Json& one, const base::Json& other) {
     return first && second ? *first == *second : first.ok() == second.ok();
 }
 
-base::Json historyEntry(const base::Json& finished) {
-    const auto& status = finished.at("status");
+base::Json historyEntry(const base::Json& finished, const run::Status& status) {
     base::Json out{{"name", base::textAt(finished, "/metadata/name")},
                    {"scheduledAt", base::textAt(finished, "/spec/scheduledAt")},
-                   {"verdict", base::textAt(status, "/verdict")},
-                   {"reason", base::textAt(status, "/reason")}};
-    putFindingsAndCaveats(finished, out);
-    const auto recovery = recoveryOf(status);
-    const std::array figures{base::intAt(status, "/measurements/errors/lastedMilliseconds"),
-                             base::intAt(status, "/measurements/writes/longestGapMilliseconds"),
-                             recovery ? std::optional(recovery->atMost) : std::nullopt};
+                   {"verdict", api::word(status.verdict)},
+                   {"reason", status.reason}};
+    putFindingsAndCaveats(status.findings, caveatsOf(finished, status), out);
+    const auto all = status.measurements.value_or(run::Measurements());
+    const std::array figures{
+        all.errors ? std::optional(all.errors->lastedMilliseconds) : std::nullopt,
+        all.writes ? std::optional(all.writes->longestGapMilliseconds) : std::nullopt,
+        verdict::recovery(all).second};
     for (size_t i = 0; i < figures.size(); ++i) {
         if (const auto value = figures.at(i)) {
             out[kHistoryFigures.at(i).field] = *value;
@@ -48,11 +48,11 @@ base::Json historyEntry(const base::Json& finished) {
     return out;
 }
 
-const char* colourOfVerdict(const std::string& word) {
-    return word == "Resilient"  ? "#15803d"
-           : word == "Degraded" ? "#b45309"
-           : word == "Failed"   ? "#b91c1c"
-                                : "#64748b";
+const char* colourOfVerdict(const std::optional<run::Verdict>& result) {
+    return result == run::Verdict::Resilient  ? "#15803d"
+           : result == run::Verdict::Degraded ? "#b45309"
+           : result == run::Verdict::Failed   ? "#b91c1c"
+                                              : "#64748b";
 }
 
 // A bar for each run, coloured by its verdict. Empty if no run has that figure.
@@ -78,13 +78,13 @@ std::string historyPlot(const base::Json& runs, const HistoryFigure& figure) {
             // Zero is a result too, so it gets a visible bar.
             const double height =
                 2 + kPlotHeight * static_cast<double>(*value) / static_cast<double>(most + 1);
-            const auto word = base::textAt(entry, "/verdict");
-            out += "<rect x=\"" + verdict::fixed(left, 1) + "\" y=\"" +
-                   verdict::fixed(kBaseline - height, 1) + "\" width=\"" +
-                   verdict::fixed(0.8 * slot, 1) + "\" height=\"" + verdict::fixed(height, 1) +
-                   "\" fill=\"" + colourOfVerdict(word) + "\"><title>" +
-                   escaped(base::textAt(entry, "/name") + ": " + word) + ", " +
-                   verdict::seconds(*value) + "</title></rect>";
+            const auto result = api::fromJson<run::Status>(entry).verdict;
+            out += std::format(
+                R"(<rect x="{:.1f}" y="{:.1f}" width="{:.1f}" height="{:.1f}" fill="{}">)", left,
+                kBaseline - height, 0.8 * slot, height, colourOfVerdict(result));
+            out += std::format("<title>{}: {}, {}</title></rect>",
+                               escaped(base::textAt(entry, "/name")), api::word(result),
+                               verdict::seconds(*value));
         }
         left += slot;
     }
@@ -117,7 +117,7 @@ std::vector<std::string> historyCells(const base::Json& entry) {
 std::vector<std::string> historyWarnings(const base::Json& group) {
     std::vector<std::string> out;
     for (const auto& entry : base::arrayAt(group, "/runs")) {
-        for (const auto& caveat : caveatsIn(entry)) {
+        for (const auto& caveat : api::fromJson<run::Status>(entry).caveats) {
             out.push_back(base::textAt(entry, "/name") + ": " + caveat);
         }
     }
@@ -130,20 +130,23 @@ bool isOfCurrentExperiment(const base::Json& run, const base::Json& schedule) {
 }
 
 base::Json historyDocument(const base::Json& schedule, std::vector<base::Json> runs) {
-    std::erase_if(
-        runs, [](const base::Json& one) { return base::at(one, "/status/verdict") == nullptr; });
     std::ranges::sort(runs, {},
                       [](const base::Json& one) { return base::textAt(one, "/spec/scheduledAt"); });
     auto groups = base::Json::array();
-    for (size_t i = 0; i < runs.size(); ++i) {
-        const auto& one = runs[i];
-        if (i == 0 || !isSameExperiment(runs[i - 1], one)) {
+    const base::Json* previous = nullptr;
+    for (const auto& one : runs) {
+        const auto status = api::statusIn<run::Status>(one);
+        if (!status.verdict) {
+            continue;
+        }
+        if (previous == nullptr || !isSameExperiment(*previous, one)) {
             groups.push_back({{"current", isOfCurrentExperiment(one, schedule)},
                               {"app", base::textAt(one, "/spec/app")},
                               {"fault", base::textAt(one, "/spec/fault/type")},
                               {"tier", base::textAt(one, "/spec/target/tier", "Web")}});
         }
-        groups.back()["runs"].push_back(historyEntry(one));
+        groups.back()["runs"].push_back(historyEntry(one, status));
+        previous = &one;
     }
     return {{"schema", "scalableapp.dev/chaos-history/v1"},
             {"namespace", base::textAt(schedule, "/metadata/namespace")},

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "chaos/verdict/expectations.h"
+
 namespace chaos::report {
 namespace {
 
@@ -48,42 +50,44 @@ int64_t quantile(const std::vector<int64_t>& sorted, double share) {
     return sorted[std::min(index, sorted.size() - 1)];
 }
 
-std::optional<run::Span> spanOf(const base::Json& of, const std::string& measure) {
-    auto most = base::intAt(of, "/measurements/" + measure);
-    if (!most) {
+std::optional<run::Span> recoveryOf(const run::Status& status) {
+    if (!status.measurements) {
         return std::nullopt;
     }
-    run::Span out{*most, *most};
-    for (const auto& bound : base::arrayAt(of, "/measurements/bounds")) {
-        if (base::textAt(bound, "/measure") == measure) {
-            out.atLeast = base::intAt(bound, "/atLeastMilliseconds").value_or(0);
-        }
+    const auto [measure, most] = verdict::recovery(*status.measurements);
+    return most ? std::optional(run::Span{status.measurements->atLeast(measure, *most), *most})
+                : std::nullopt;
+}
+
+std::vector<RunResult> resultsOf(const std::vector<base::Json>& runs) {
+    std::vector<RunResult> out;
+    for (const auto& one : runs) {
+        const auto status = api::statusIn<run::Status>(one);
+        out.push_back({&one, status.verdict, status.completedAt.value_or(base::WallTime()),
+                       recoveryOf(status)});
     }
     return out;
 }
 
-std::optional<run::Span> recoveryOf(const base::Json& of) {
-    auto lasted = spanOf(of, run::kWholeAfterEnd);
-    return lasted ? lasted : spanOf(of, run::kWholeAfterDelete);
+Statistics statistics(const std::vector<base::Json>& runs) {
+    return statisticsOf(resultsOf(runs));
 }
 
-Statistics statistics(const std::vector<base::Json>& runs) {
+Statistics statisticsOf(const std::vector<RunResult>& results) {
     Statistics out;
     std::vector<int64_t> recoveries;
-    for (const auto& run : runs) {
-        auto verdict = base::stringAt(run, "/status/verdict");
-        if (!verdict || base::boolAt(run, "/spec/withoutFault").value_or(false)) {
+    for (const auto& one : results) {
+        if (!one.verdict || base::boolAt(*one.object, "/spec/withoutFault") == true) {
             continue;
         }
-        if (*verdict == "Inconclusive") {
+        if (one.verdict == run::Verdict::Inconclusive) {
             ++out.inconclusive;
             continue;
         }
         ++out.judged;
-        out.resilient += *verdict == "Resilient" ? 1 : 0;
-        auto took = recoveryOf(run.value("status", base::Json::object()));
-        if (took && took->atLeast == took->atMost) {
-            recoveries.push_back(took->atMost);
+        out.resilient += one.verdict == run::Verdict::Resilient ? 1 : 0;
+        if (one.recovery && one.recovery->atLeast == one.recovery->atMost) {
+            recoveries.push_back(one.recovery->atMost);
         }
     }
     std::sort(recoveries.begin(), recoveries.end());
@@ -96,19 +100,10 @@ Statistics statistics(const std::vector<base::Json>& runs) {
     return out;
 }
 
-Statistics parseStatistics(const base::Json& json) {
-    auto number = [&](const char* pointer) {
-        return std::max<int64_t>(0, base::intAt(json, pointer).value_or(0));
-    };
-    auto judged = std::min(kMostRuns, number("/judged"));
-    return {.judged = judged,
-            .resilient = std::min(judged, number("/resilient")),
-            .inconclusive = number("/inconclusive"),
-            .failureBoundPermille = base::intAt(json, "/failureBoundPermille").value_or(1000),
-            .recovered = number("/recovered"),
-            .p50Milliseconds = number("/p50Milliseconds"),
-            .p95Milliseconds = number("/p95Milliseconds"),
-            .maxMilliseconds = number("/maxMilliseconds")};
+Statistics withConsistentCounts(Statistics stored) {
+    stored.judged = std::clamp<int64_t>(stored.judged, 0, kMostRuns);
+    stored.resilient = std::clamp<int64_t>(stored.resilient, 0, stored.judged);
+    return stored;
 }
 
 double fisher(int64_t failuresBefore, int64_t runsBefore, int64_t failuresNow, int64_t runsNow) {
@@ -138,26 +133,15 @@ Regression compare(const Statistics& accepted, const Statistics& now) {
         " ms, and " + std::to_string(accepted.p50Milliseconds) +
         " ms in the baseline (95th percentile " + std::to_string(accepted.p95Milliseconds) + ")";
     if (std::min(accepted.judged, now.judged) < kEnoughRuns) {
-        return {"Unknown", "at least " + std::to_string(kEnoughRuns) +
-                               " judged runs are needed on both sides: " + numbers};
+        return {Trend::Unknown, "at least " + std::to_string(kEnoughRuns) +
+                                    " judged runs are needed on both sides: " + numbers};
     }
     bool timed = std::min(accepted.recovered, now.recovered) >= kEnoughRuns;
     bool worse = fisher(failed(accepted), accepted.judged, failed(now), now.judged) <= kChance ||
                  (timed && now.p50Milliseconds > accepted.p95Milliseconds);
     bool better = fisher(failed(now), now.judged, failed(accepted), accepted.judged) <= kChance ||
                   (timed && accepted.p50Milliseconds > now.p95Milliseconds);
-    return {worse ? "Worse" : (better ? "Better" : "Same"), numbers};
-}
-
-base::Json toJson(const Statistics& all) {
-    return {{"judged", all.judged},
-            {"resilient", all.resilient},
-            {"inconclusive", all.inconclusive},
-            {"failureBoundPermille", all.failureBoundPermille},
-            {"recovered", all.recovered},
-            {"p50Milliseconds", all.p50Milliseconds},
-            {"p95Milliseconds", all.p95Milliseconds},
-            {"maxMilliseconds", all.maxMilliseconds}};
+    return {worse ? Trend::Worse : (better ? Trend::Better : Trend::Same), numbers};
 }
 
 }  // namespace chaos::report

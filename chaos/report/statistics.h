@@ -13,38 +13,27 @@
 
 #include "base/json.h"
 #include "chaos/model/sight.h"
+#include "chaos/model/statistics.h"
 
 namespace chaos::report {
 
-struct Statistics {
-    int64_t judged = 0;
-    int64_t resilient = 0;
-    int64_t inconclusive = 0;
-    int64_t failureBoundPermille = 1000;  // rounded up
-    // The number of runs whose recovery was observed, followed by the quantiles of their recovery
-    // times. For a lasting fault, the time counts from the fault's end.
-    int64_t recovered = 0;
-    int64_t p50Milliseconds = 0;
-    int64_t p95Milliseconds = 0;
-    int64_t maxMilliseconds = 0;
-};
-
-// Returns the bounds of a measurement in a run's status or report, or nullopt if it is absent.
-std::optional<run::Span> spanOf(const base::Json& of, const std::string& measure);
 // Returns the recovery time: from the end of a lasting fault, and otherwise from the first delete.
-std::optional<run::Span> recoveryOf(const base::Json& of);
+std::optional<run::Span> recoveryOf(const run::Status& status);
 
-Statistics statistics(const std::vector<base::Json>& runs);
-base::Json toJson(const Statistics& all);
-// Parses stored statistics. Contradictory counts are reduced, so `resilient` never exceeds
-// `judged`.
-Statistics parseStatistics(const base::Json& json);
-
-// The comparison of a set of runs with the accepted baseline.
-struct Regression {
-    const char* verdict = "Unknown";  // Worse | Same | Better | Unknown
-    std::string message;              // the explanation, with the numbers
+// The parts of a run's status that statistics need.
+struct RunResult {
+    const base::Json* object = nullptr;  // the ChaosRun, which must outlive the result
+    std::optional<run::Verdict> verdict = {};
+    base::WallTime end = {};  // the epoch if the run has not finished
+    std::optional<run::Span> recovery = {};
 };
+std::vector<RunResult> resultsOf(const std::vector<base::Json>& runs);
+
+Statistics statisticsOf(const std::vector<RunResult>& results);
+Statistics statistics(const std::vector<base::Json>& runs);
+// Reduces contradictory counts of stored statistics, so that `resilient` never exceeds `judged`.
+Statistics withConsistentCounts(Statistics stored);
+
 // Compares runs with the baseline. The verdict is Worse if significantly more runs were not
 // Resilient (Fisher's exact test, one-sided, p ≤ 0.05), or if the median recovery time exceeds the
 // baseline's 95th percentile. Better is the reverse. With under five judged runs on a side, it is

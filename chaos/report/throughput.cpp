@@ -1,13 +1,9 @@
 #include "chaos/report/throughput.h"
 
-#include "base/json.h"
-#include "chaos/model/status.h"
 #include "chaos/verdict/throughput.h"
 
 namespace chaos::report {
 namespace {
-
-using LabelledLines = std::vector<std::pair<std::string, std::string>>;
 
 LabelledLines rampLines(const run::RampResult& ramp) {
     if (ramp.steps.empty()) {
@@ -63,9 +59,7 @@ LabelledLines burstLines(const run::BurstResult& burst) {
 
 }  // namespace
 
-LabelledLines throughputLines(const base::Json& document) {
-    // A report has `ramp` and `burst` under the same names as a run's status, so parse it as one.
-    const auto status = run::parseStatus(document);
+LabelledLines throughputLines(const run::Status& status) {
     if (status.ramp) {
         return rampLines(*status.ramp);
     }

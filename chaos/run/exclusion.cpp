@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <tuple>
 
-#include "api/object.h"
 #include "base/json.h"
 #include "chaos/effects/neighbours.h"
 #include "chaos/faults/fault.h"
@@ -66,20 +65,19 @@ std::string nameAsSeenBy(const Contender& self, const Contender& other) {
 }
 
 // The pause of its experiment shows only in its condition.
-bool saysItIsPaused(const base::Json& run) {
-    const auto* complete = api::conditionOf(run, "Complete");
-    return isPaused(run) ||
-           (complete != nullptr && base::viewAt(*complete, "/message") == kPausedMessage);
+bool saysItIsPaused(const base::Json& run, const Status& status) {
+    const auto* complete = api::findCondition(status.conditions, "Complete");
+    return isPaused(run) || (complete != nullptr && complete->message == kPausedMessage);
 }
 
 }  // namespace
 
 Contender parseContender(const base::Json& run) {
     Status status;
-    if (base::viewAt(run, "/status/phase") == name(Phase::Done)) {
+    if (api::statusIn<api::ChaosProgress>(run).isDone()) {
         status.phase = Phase::Done;  // most runs are, and their status is large
-    } else if (const auto* written = base::at(run, "/status")) {
-        status = parseStatus(*written);
+    } else {
+        status = api::statusIn<Status>(run);
     }
     const auto* fault = faults::named(base::textAt(run, "/spec/fault/type"));
     return {.name = base::stringAt(run, "/metadata/name").value_or(""),
@@ -90,7 +88,7 @@ Contender parseContender(const base::Json& run) {
             .namespace_ = base::textAt(run, "/metadata/namespace"),
             .closesZone = fault != nullptr && fault->closesZone() &&
                           !base::boolAt(run, "/spec/safety/dryRun").value_or(false),
-            .paused = status.phase == Phase::Pending && saysItIsPaused(run),
+            .paused = status.phase == Phase::Pending && saysItIsPaused(run, status),
             .abortAt = status.abortAt,
             .holdsSomething = holds(run),
             .switchesNodes = std::ranges::any_of(status.effects, effects::takesNode)};

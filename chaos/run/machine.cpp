@@ -1,5 +1,7 @@
 #include "chaos/run/machine.h"
 
+#include <format>
+
 #include "chaos/findings/caveats.h"
 #include "chaos/model/sight.h"
 #include "chaos/run/steady.h"
@@ -66,7 +68,7 @@ Step Turn::take() {
             break;
     }
     describe();
-    writeLookDown();
+    recordPoll();
     return std::move(step_);
 }
 
@@ -75,7 +77,7 @@ bool Turn::watching() const {
     return run_.status.intentAt && !run_.status.observedUntil && run_.status.phase != Phase::Done;
 }
 
-void Turn::writeLookDown() {
+void Turn::recordPoll() {
     auto written = run_.status.lookedAt;
     if (watching() && (step_.status != run_.status || !written || now() >= *written + kWriteLook)) {
         status().lookedAt = now();
@@ -88,24 +90,27 @@ void Turn::enter(Phase phase) {
     again(0ms);
 }
 
-void Turn::finish(Verdict verdict, const std::string& reason, std::vector<std::string> reasons) {
+void Turn::finish(Verdict verdict, const std::string& reason, std::vector<std::string> reasons,
+                  std::vector<Grade> grades) {
     status().verdict = verdict;
     status().reason = reason;
     status().completedAt = now();
     status().caveats = findings::caveatsOf(spec_, status(), run_.withoutFault ? nullptr : fault_,
                                            seen_.app ? &*seen_.app : nullptr);
-    std::string text = name(verdict);
-    text += " (" + reason + ")";
+    auto text = std::format("{} ({})", api::word(verdict), reason);
     if (!reasons.empty()) {
         text += ": " + reasons.front();
     }
     tell(text);
     step_.notes.push_back({verdict == Verdict::Failed || verdict == Verdict::Degraded,
-                           std::string("Chaos") + name(verdict), std::move(text)});
+                           "Chaos" + api::word(verdict), std::move(text)});
+    grades.resize(reasons.size(), Grade::Unknown);
     if (!status().busy.empty()) {
         reasons.push_back("the application was busy when the run began: " + status().busy);
+        grades.push_back(Grade::Holds);
     }
     status().reasons = std::move(reasons);
+    status().grades = std::move(grades);
     enter(Phase::Done);
 }
 
@@ -143,13 +148,11 @@ void Turn::unseen() {
 // `kubectl wait --for=condition=Complete` and people reading `describe`.
 void Turn::describe() {
     bool done = status().phase == Phase::Done;
-    std::string message =
-        done ? (status().reasons.empty() ? "" : status().reasons.front()) : waiting_;
     api::setCondition(status().conditions,
                       {.type = "Complete",
                        .status = done ? api::kTrue : api::kFalse,
-                       .reason = done ? status().reason : name(status().phase),
-                       .message = message,
+                       .reason = done ? status().reason : api::word(status().phase),
+                       .message = done ? status().firstReason() : waiting_,
                        .observedGeneration = 1,
                        .lastTransitionTime = ""},
                       now());

@@ -15,7 +15,7 @@
 // twice, the effects to revert are always known, and lost evidence makes the verdict Inconclusive.
 //
 // A run has a finalizer from before its first effect until its last effect is reverted. If it is
-// deleted in that time, it only reverts. After kLetGo it drops the finalizer anyway, and the sweep
+// deleted in that time, it only reverts. After kFinalizerTimeout it drops the finalizer anyway, and the sweep
 // (controller/sweep.h) does the rest. A deleted run without the finalizer does nothing.
 //
 // If a missing permission blocks a read, the user has until the end of the run or the fault to
@@ -52,7 +52,7 @@ struct Step {
 Needs needs(const Run& run);
 // Returns the minimal reads that reverting the fault needs, for when the API server refuses the
 // rest.
-Needs needsToGiveBack(const Run& run);
+Needs needsToRevert(const Run& run);
 Step next(const Run& run, const Seen& seen);
 
 // How long a probe may need to start before the steady state is given up.
@@ -62,6 +62,6 @@ inline constexpr std::chrono::seconds kProbeLag{12};
 // How long a ledger may take to read everything back once more.
 inline constexpr std::chrono::seconds kLedgerLag{40};
 // How long a deleted run waits for its effects to be reverted before it drops its finalizer.
-inline constexpr std::chrono::seconds kLetGo{60};
+inline constexpr std::chrono::seconds kFinalizerTimeout{60};
 
 }  // namespace chaos::run

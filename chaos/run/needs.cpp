@@ -40,7 +40,7 @@ Needs needs(const Run& run) {
     return out;
 }
 
-Needs needsToGiveBack(const Run& run) {
+Needs needsToRevert(const Run& run) {
     Needs out;
     for (const auto& effect : run.status.effects) {
         out.nodes = out.nodes || effect.kind == effects::kNodeMark;

@@ -156,7 +156,7 @@ std::string errorResponses(const api::ChaosExperimentSpec& spec, const Seen& see
 
 SteadyLook firstObstacle(const api::ChaosExperimentSpec& spec, const Status& status,
                          const Seen& seen, const std::optional<faults::Refusal>& unprepared) {
-    if (auto problem = whyUnwell(spec, seen); !problem.empty()) {
+    if (auto problem = whyUnhealthy(spec, seen); !problem.empty()) {
         return {false, kNotMet, problem};
     }
     if (unprepared) {
@@ -178,7 +178,7 @@ SteadyLook firstObstacle(const api::ChaosExperimentSpec& spec, const Status& sta
 
 }  // namespace
 
-std::string whyUnwell(const api::ChaosExperimentSpec& spec, const Seen& seen) {
+std::string whyUnhealthy(const api::ChaosExperimentSpec& spec, const Seen& seen) {
     if (!seen.app->ready) {
         return "ScalableApp " + spec.app + " is not Ready: " + seen.app->readyMessage;
     }

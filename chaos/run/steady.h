@@ -19,7 +19,7 @@ struct SteadyLook {
 
 // Returns why the application itself is unhealthy, regardless of its traffic, or "" if it is
 // healthy.
-std::string whyUnwell(const api::ChaosExperimentSpec& spec, const Seen& seen);
+std::string whyUnhealthy(const api::ChaosExperimentSpec& spec, const Seen& seen);
 
 // Evaluates the steady state. `unprepared` is what the fault itself still waits for.
 SteadyLook steadyState(const api::ChaosExperimentSpec& spec, const Status& status, const Seen& seen,

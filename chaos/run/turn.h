@@ -27,7 +27,7 @@ class Turn {
     bool twinIsOutdated();
     void noteRelease();
     void intend();
-    bool asksWhoIsThere(const std::vector<Effect>& effects);
+    bool needsNodePods(const std::vector<Effect>& effects);
     // The management of the run's own pods, defined in turn_pods.cpp.
     void startPods();
     probes::PodRequest probeRequest() const;
@@ -41,15 +41,17 @@ class Turn {
     void unseen();
     void describe();
     bool watching() const;
-    void writeLookDown();
+    void recordPoll();
     // Injecting, holding and reverting the fault, defined in turn_fault.cpp.
     std::string endedBy() const;
-    void noteEnd(const std::string& why);
-    void heedEnd();
+    // Returns the verdict's reason for endedBy(); empty if a person ended the run.
+    const char* reasonOfEnd() const { return run_.abort.empty() ? kAppChanged : ""; }
+    void noteEnd(const std::string& why, const char* reason);
+    void handleAbort();
     bool somethingStruck(bool marksCount = true) const;
     std::string stillOpen() const;
     void injecting();
-    std::string whyNoLonger() const;
+    std::string whyStopInjecting() const;
     std::string hindrance() const;
     bool applyEffects();
     bool strikeTargets();
@@ -122,9 +124,11 @@ class Turn {
     bool wasSpared(const topology::Pod& pod) const;
     bool returned(const topology::Pod& pod) const;
     void enter(Phase phase);
-    void finish(Verdict verdict, const std::string& reason, std::vector<std::string> reasons);
+    // Ends the run. `grades` belong to the first `reasons`; any further reason is graded Unknown.
+    void finish(Verdict verdict, const std::string& reason, std::vector<std::string> reasons,
+                std::vector<Grade> grades = {});
     void refuse(const predict::Refusal& refusal);
-    void giveUp(const std::string& why);
+    void giveUp(const std::string& why, const char* reason = "");
 
     const Run& run_;
     const api::ChaosExperimentSpec& spec_;
@@ -135,8 +139,8 @@ class Turn {
 };
 
 // Whether the run was ended early because too many requests failed.
-inline bool hasSuffered(const Status& status) {
-    return status.aborted.contains("abortErrorPercent");
+inline bool abortedByErrors(const Status& status) {
+    return !status.aborted.empty() && status.reason == kTooManyErrors;
 }
 
 // The poll intervals while a fault progresses quickly, and otherwise. They limit the precision of

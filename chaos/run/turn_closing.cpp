@@ -91,7 +91,7 @@ bool Turn::isClosing() {
                            !status().probeProblem.empty() || (!state && late());
     if (spec_.load.closingChecks.empty() || isUseless ||
         (state && state->outcome != ClosingOutcome::Running)) {
-        heedEnd();
+        handleAbort();
         return false;
     }
     if (!state) {

@@ -46,15 +46,16 @@ bool Turn::hitting(const topology::Pod& pod) const {
 }
 
 // From here on the fault is only taken back.
-void Turn::giveUp(const std::string& why) {
+void Turn::giveUp(const std::string& why, const char* reason) {
     skipOpenTargets(why);
-    noteEnd(why);
+    noteEnd(why, reason);
     enter(Phase::Reverting);
 }
 
-void Turn::noteEnd(const std::string& why) {
+void Turn::noteEnd(const std::string& why, const char* reason) {
     if (status().aborted.empty()) {
         status().aborted = why;
+        status().reason = reason;
         tell("ended early: " + why);
         step_.notes.push_back({true, "ChaosAborted", why});
     }
@@ -74,9 +75,9 @@ std::string Turn::endedBy() const {
 }
 
 // The fault is over or being taken back already: ended are the rest of the run, and its series.
-void Turn::heedEnd() {
+void Turn::handleAbort() {
     if (auto why = endedBy(); !why.empty()) {
-        noteEnd(why);
+        noteEnd(why, reasonOfEnd());
     }
 }
 
@@ -122,7 +123,7 @@ bool Turn::applyEffects() {
         }
         if (auto action = effects::apply(effect, scene())) {
             kind = effect.kind;
-            if (!asksWhoIsThere({effect})) {
+            if (!needsNodePods({effect})) {
                 step_.actions.push_back(std::move(*action));
             }
             continue;
@@ -193,9 +194,9 @@ bool Turn::somethingStruck(bool marksCount) const {
 
 // Why the next step of the injection may not be taken; empty: it may. The intent can be old, as the
 // controller may have been down since it was written.
-std::string Turn::whyNoLonger() const {
+std::string Turn::whyStopInjecting() const {
     const bool harmed = somethingStruck(false);
-    const bool wasAway = !seen_.lastLook || now() > *seen_.lastLook + kOutOfSight;
+    const bool wasAway = !seen_.lastLook || now() > *seen_.lastLook + kMaxPollInterval;
     const bool injects = std::ranges::any_of(step_.actions, [](const Action& action) {
         return !std::holds_alternative<AwaitEffect>(action);
     });
@@ -230,13 +231,13 @@ void Turn::injecting() {
         return giveUp(refusal->message);
     }
     if (auto why = endedBy(); !why.empty()) {
-        return giveUp(why);
+        return giveUp(why, reasonOfEnd());
     }
     if (late() || overdue()) {
         return giveUp("not all of it could be done in time: " + stillOpen());
     }
     if (auto errors = tooManyErrors(); !errors.empty()) {
-        return giveUp(errors);
+        return giveUp(errors, kTooManyErrors);
     }
     if (auto why = hindrance(); !why.empty()) {
         return giveUp("it could not be brought into force: " + why);
@@ -248,7 +249,7 @@ void Turn::injecting() {
         return;
     }
     if (!applyEffects() || !strikeTargets()) {
-        if (auto why = whyNoLonger(); !why.empty()) {
+        if (auto why = whyStopInjecting(); !why.empty()) {
             step_.actions.clear();
             return giveUp(why);
         }
@@ -324,13 +325,13 @@ void Turn::observing() {
         return giveUp("ScalableApp " + spec_.app + " was deleted during the run");
     }
     if (auto why = endedBy(); !why.empty()) {
-        return giveUp(why);
+        return giveUp(why, reasonOfEnd());
     }
     if (auto refusal = predict::permission(run_, seen_)) {
         return giveUp(refusal->message);
     }
     if (auto errors = tooManyErrors(); !errors.empty()) {
-        return giveUp(errors);
+        return giveUp(errors, kTooManyErrors);
     }
     if (fault_->lasts() && !overdue() && !late() && !fault_->over(scene())) {
         removeIntruders();
@@ -350,7 +351,7 @@ void Turn::observing() {
 
 // Backwards, and never given up: a fault that is left behind is worse than a run without an end.
 void Turn::reverting() {
-    heedEnd();
+    handleAbort();
     watchProbe();
     watchTargets();
     watchCapacity();
@@ -429,7 +430,7 @@ void Turn::leaveBehind() {
 
 // The run was deleted while its fault holds something: that is given back, and then it may go.
 void Turn::leave() {
-    bool patience = !run_.deletedAt || now() < *run_.deletedAt + kLetGo;
+    bool patience = !run_.deletedAt || now() < *run_.deletedAt + kFinalizerTimeout;
     if (status().phase != Phase::Reverting && !nothingHeld()) {
         giveUp("the run was deleted");
         return;

@@ -50,7 +50,7 @@ std::optional<std::string> Turn::probeLost() {
 void Turn::startPods() {
     // Create the twin only from a healthy application. During a rollout, the Deployment may still
     // have the previous release.
-    if (hasTwin() && seen_.twin.uid.empty() && whyUnwell(spec_, seen_).empty()) {
+    if (hasTwin() && seen_.twin.uid.empty() && whyUnhealthy(spec_, seen_).empty()) {
         if (auto twin = fault_->twin(scene(), probeRequest())) {
             step_.actions.emplace_back(CreateProbe{std::move(*twin)});
         }
@@ -149,8 +149,8 @@ std::string Turn::rejectedProbe() const {
 
 void Turn::cleanUp() {
     step_.lookAgain.reset();
-    if (run_.told) {
-        step_.actions.emplace_back(UntellRun{});
+    if (run_.hasRunningLabel) {
+        step_.actions.emplace_back(RemoveRunningLabel{});
         again(kWatch);
     }
     auto remove = [&](const std::string& name, const ProbeSeen& pod) {

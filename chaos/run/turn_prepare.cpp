@@ -1,4 +1,5 @@
 // The phases before anything is touched: Pending, Predicting and SteadyState.
+#include "base/text.h"
 #include "chaos/effects/neighbours.h"
 #include "chaos/faults/plan.h"
 #include "chaos/faults/unreached.h"
@@ -21,17 +22,17 @@ constexpr uint64_t kSeedMask = (uint64_t{1} << 53U) - 1;
 // The extra time before the deadline that a fault gets if it ends by itself.
 constexpr auto kSlack = 30s;
 
-constexpr const char* kAnew = "the steady state starts over: ";
+constexpr std::string_view kSteadyRestartPrefix = "the steady state starts over: ";
 
 // Returns a message suffix with the last reason why the steady state started over, or "".
+// Until the phase SteadyState ends, it adds no other entries to the timeline.
 std::string lastSetback(const Status& status) {
-    std::string out;
-    for (const auto& entry : status.timeline) {
-        if (entry.what.starts_with(kAnew)) {
-            out = "; it started over: " + entry.what.substr(std::string(kAnew).size());
-        }
+    if (status.timeline.empty() || status.timeline.back().time <= status.phaseSince) {
+        return "";
     }
-    return out;
+    const auto& entry = status.timeline.back().what;
+    return "; it started over: " +
+           entry.substr(std::min(entry.size(), kSteadyRestartPrefix.size()));
 }
 
 }  // namespace
@@ -86,7 +87,7 @@ void Turn::predicting() {
         return refuse(*refusal);
     }
     auto plan = fault_->plan(scene(), static_cast<uint64_t>(*status().seed));
-    if (!plan.refusal && asksWhoIsThere(plan.effects)) {
+    if (!plan.refusal && needsNodePods(plan.effects)) {
         return;
     }
     status().prediction = plan.prediction;
@@ -108,7 +109,7 @@ void Turn::predicting() {
 }
 
 // Requests the pod lists of the nodes that `effects` disrupt. Returns true if any is still missing.
-bool Turn::asksWhoIsThere(const std::vector<Effect>& effects) {
+bool Turn::needsNodePods(const std::vector<Effect>& effects) {
     bool asks = false;
     for (const auto& effect : effects) {
         if (effects::takesNode(effect) && !effects::known(effect, seen_)) {
@@ -172,7 +173,7 @@ bool Turn::twinIsOutdated() {
 // the same release as the fault.
 void Turn::noteRelease() {
     if (status().steadySince && status().release && !changeOfApp().empty()) {
-        tell(kAnew + std::string("the application was changed"));
+        tell(std::string(kSteadyRestartPrefix) + "the application was changed");
         status().steadySince.reset();
     }
     const auto& app = seen_.app.value();
@@ -207,16 +208,17 @@ void Turn::steady() {
     noteBacklogs(seen_, status());
     startPods();
     // After an observation gap, start over: the application may have been unhealthy meanwhile.
-    if (!seen_.lastLook || now() > *seen_.lastLook + kOutOfSight) {
+    if (!seen_.lastLook || now() > *seen_.lastLook + kMaxPollInterval) {
         if (status().steadySince) {
-            tell(kAnew + std::string("the controller missed part of the observation"));
+            tell(std::string(kSteadyRestartPrefix) +
+                 "the controller missed part of the observation");
         }
         status().steadySince.reset();
     }
     auto look = steadyState(spec_, status(), seen_, fault_->unprepared(scene()));
     if (!look.well) {
         if (status().steadySince) {
-            tell(kAnew + look.problem);
+            tell(std::string(kSteadyRestartPrefix) + look.problem);
         }
         status().steadySince.reset();
     } else if (!status().steadySince) {
@@ -248,7 +250,7 @@ void Turn::intend() {
                        " disturbs the same application, or closes a zone as this one would"});
     }
     auto plan = fault_->plan(scene(), static_cast<uint64_t>(status().seed.value_or(0)));
-    if (!plan.refusal && asksWhoIsThere(plan.effects)) {
+    if (!plan.refusal && needsNodePods(plan.effects)) {
         return;
     }
     if (plan.prediction != *status().prediction) {
@@ -280,7 +282,6 @@ void Turn::intend() {
     for (const auto& [zone, ready] : topology::readyByZone(subjects)) {
         status().readiness.push_back({now(), zone, ready});
     }
-    std::string names;
     for (const auto& target : plan.targets) {
         if (fault_->kills()) {
             status().evidence.push_back({.uid = target.uid,
@@ -289,9 +290,10 @@ void Turn::intend() {
                                          .deadAt = {},
                                          .message = ""});
         }
-        names += (names.empty() ? "" : ", ") + target.name +
-                 (target.zone.empty() ? "" : " in " + target.zone);
     }
+    const auto names = base::join(plan.targets, ", ", [](const Target& target) {
+        return target.zone.empty() ? target.name : target.name + " in " + target.zone;
+    });
     std::string what = fault_->type() + (names.empty() ? "" : " of " + names);
     tell("the application is steady; starting " + what);
     step_.notes.push_back({true, "ChaosInjecting", what});

@@ -32,7 +32,7 @@ std::optional<int64_t> longestAllowedErrors(const api::ChaosExpectations& expect
 bool Turn::isCalledOff() const {
     const auto& s = step_.status;
     return !endedBy().empty() ||
-           (!s.aborted.empty() && !(hasSuffered(s) && spec_.safety.replaceBrokenPods));
+           (!s.aborted.empty() && !(abortedByErrors(s) && spec_.safety.replaceBrokenPods));
 }
 
 // Whether the time limit has passed. The run still gets one poll to read the logs' last seconds.

@@ -266,7 +266,7 @@ void Turn::verifying() {
     }
     watchProbe();
     if (!status().observedUntil) {
-        heedEnd();
+        handleAbort();
         watchTargets();
         watchCapacity();
         watchScaling();
@@ -360,7 +360,7 @@ void Turn::takeMeasurements() {
 
 void Turn::addFindings(const probe::Series& series) {
     const bool isOfTheFault =
-        status().aborted.empty() ? recovery().unproved.empty() : hasSuffered(status());
+        status().aborted.empty() ? recovery().unproved.empty() : abortedByErrors(status());
     if (seen_.app && isOfTheFault) {
         status().findings = findings::withNewFindings(
             status().findings, {spec_, status(), *fault_, *seen_.app, series});
@@ -374,26 +374,28 @@ void Turn::giveVerdict() {
     }
     if (!status().aborted.empty()) {
         // What a person ended proves nothing; what had to be ended because visitors suffered does.
-        bool suffered = hasSuffered(status());
-        bool changed = status().aborted.starts_with(kAppChanged);
+        bool suffered = abortedByErrors(status());
         const auto ofFault = run_.abort.empty() ? fault_->reasonOfEarlyEnd(status()) : "";
         std::vector<std::string> reasons{"the run was ended early: " + status().aborted};
+        std::vector<Grade> grades{suffered ? Grade::Broken : Grade::Unknown};
         for (auto& harm : verdict::judgeRecovery({spec_, status()})) {
             reasons.push_back(std::move(harm.message));
+            grades.push_back(harm.grade);
         }
         return finish(suffered ? Verdict::Failed : Verdict::Inconclusive,
-                      suffered          ? "TooManyErrors"
-                      : changed         ? kAppChanged
-                      : ofFault.empty() ? kAborted
-                                        : ofFault,
-                      std::move(reasons));
+                      !status().reason.empty() ? std::string(status().reason)
+                      : ofFault.empty()        ? kAborted
+                                               : ofFault,
+                      std::move(reasons), std::move(grades));
     }
     auto judgement = verdict::judge(spec_, status(), recovery().unproved);
     if (const auto& release = status().release; release && !status().newTemplateHash.empty()) {
         judgement.reasons.push_back("the run measured a rollout of the web pods, from template " +
                                     release->templateHash + " to " + status().newTemplateHash);
+        judgement.grades.push_back(Grade::Holds);
     }
-    finish(judgement.verdict, judgement.reason, std::move(judgement.reasons));
+    finish(judgement.verdict, judgement.reason, std::move(judgement.reasons),
+           std::move(judgement.grades));
 }
 
 }  // namespace chaos::run

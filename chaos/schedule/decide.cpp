@@ -219,7 +219,7 @@ class Deciding {
         done(due);
     }
 
-    // Told once, however often it is looked at.
+    // ScheduleEvent once, however often it is looked at.
     void wait(const char* reason, const std::string& why) {
         out_.waitingReason = reason;
         out_.waiting = why;
@@ -252,23 +252,24 @@ const Child* stoppedBy(const api::ChaosScheduleSpec& spec, const Seen& seen) {
     return stops ? last : nullptr;
 }
 
-std::optional<Told> whyForbidden(const api::ChaosScheduleSpec& spec, const base::TimeZone& zone,
-                                 const Seen& seen, base::WallTime due) {
+std::optional<ScheduleEvent> whyForbidden(const api::ChaosScheduleSpec& spec,
+                                          const base::TimeZone& zone, const Seen& seen,
+                                          base::WallTime due) {
     if (spec.suspend) {
-        return Told{false, kSuspended, "it is suspended or paused"};
+        return ScheduleEvent{false, kSuspended, "it is suspended or paused"};
     }
     if (seen.timingChangedAt > due) {
-        return Told{false, "Rescheduled", "its timing was changed after this run was due"};
+        return ScheduleEvent{false, "Rescheduled", "its timing was changed after this run was due"};
     }
     if (const auto* quiet = quietAt(spec.quietHours, seen.now, zone)) {
-        return Told{false, kQuietHours, "its " + quietHoursText(*quiet) + " have begun"};
+        return ScheduleEvent{false, kQuietHours, "its " + quietHoursText(*quiet) + " have begun"};
     }
     if (const auto* failed = stoppedBy(spec, seen)) {
-        return Told{false, kStopped, stopText(*failed)};
+        return ScheduleEvent{false, kStopped, stopText(*failed)};
     }
     for (const auto& why : {runTooRecent(spec, seen), readyTooBriefly(spec, seen)}) {
         if (!why.empty()) {
-            return Told{false, kCoolDown, why};
+            return ScheduleEvent{false, kCoolDown, why};
         }
     }
     return std::nullopt;

@@ -37,7 +37,7 @@ inline constexpr const char* kRunActive = "RunActive";
 inline constexpr const char* kAppBusy = "AppBusy";
 inline constexpr std::array kMissReasons{kSuspended, kQuietHours, kCoolDown, kTooLate, kOvertaken};
 
-struct Told {
+struct ScheduleEvent {
     bool warning = false;
     std::string reason;  // the event's or condition's reason, in CamelCase
     std::string text;
@@ -48,7 +48,7 @@ struct Decision {
     std::optional<base::WallTime> lastScheduleTime;
     std::vector<Child> abort;
     std::vector<Child> prune;
-    std::vector<Told> told;
+    std::vector<ScheduleEvent> told;
     std::map<std::string, int64_t> missed;  // times that passed without a run, by reason
     std::string waiting;                    // why a due run does not start yet
     std::optional<base::WallTime> wakeAt;
@@ -66,8 +66,9 @@ const Child* stoppedBy(const api::ChaosScheduleSpec& spec, const Seen& seen);
 
 // Returns why the schedule now forbids the fault of its existing run for `due`. It repeats the
 // schedule's own checks in decide(), except the starting deadline.
-std::optional<Told> whyForbidden(const api::ChaosScheduleSpec& spec, const base::TimeZone& zone,
-                                 const Seen& seen, base::WallTime due);
+std::optional<ScheduleEvent> whyForbidden(const api::ChaosScheduleSpec& spec,
+                                          const base::TimeZone& zone, const Seen& seen,
+                                          base::WallTime due);
 
 // Returns the deterministic name of a scheduled run: <schedule>-<minutes since 1970>.
 std::string runName(const std::string& schedule, base::WallTime scheduledAt);

@@ -1,6 +1,5 @@
 #include "chaos/schedule/objects.h"
 
-#include "api/object.h"
 #include "base/digest.h"
 #include "chaos/model/kinds.h"
 #include "chaos/model/paused.h"
@@ -10,7 +9,7 @@ namespace chaos::schedule {
 namespace {
 
 Child childOf(const base::Json& object) {
-    const auto status = run::parseStatus(object.value("status", base::Json::object()));
+    const auto status = api::statusIn<run::Status>(object);
     const auto* annotations = base::at(object, "/metadata/annotations");
     const auto has = [&](const char* key) {
         return annotations != nullptr && annotations->contains(key);
@@ -24,18 +23,17 @@ Child childOf(const base::Json& object) {
             .acknowledged = has(kAcknowledgedAnnotation)};
 }
 
-bool hasNewTiming(const base::Json& schedule, const api::ChaosScheduleSpec& spec) {
-    const auto* condition = api::conditionOf(schedule, "Scheduled");
-    const auto observed =
-        condition == nullptr ? 1 : base::intAt(*condition, "/observedGeneration").value_or(1);
+bool hasNewTiming(const base::Json& schedule, const ScheduleStatus& stored,
+                  const api::ChaosScheduleSpec& spec) {
+    const auto* condition = api::findCondition(stored.conditions, kScheduledCondition);
+    const auto observed = condition == nullptr ? 1 : condition->observedGeneration;
     const auto edits = base::intAt(schedule, "/metadata/generation").value_or(1) - observed;
-    const auto recorded = base::stringAt(schedule, "/status/timingHash");
-    if (!recorded) {
+    if (stored.timingHash.empty()) {
         return edits > 0;
     }
     // Two unobserved edits count as a change, because they may have suspended and resumed the
     // schedule.
-    return *recorded != timingHashOf(spec) || edits > 1;
+    return stored.timingHash != timingHashOf(spec) || edits > 1;
 }
 
 }  // namespace
@@ -45,9 +43,11 @@ std::optional<base::WallTime> timeIn(const base::Json& object, const char* point
     return base::parseTime(base::viewAt(object, pointer), out) ? std::optional(out) : std::nullopt;
 }
 
-base::Result<Timetable, Told> timetableOf(const base::Json& schedule, base::WallTime now) {
+base::Result<Timetable, ScheduleEvent> timetableOf(const base::Json& schedule,
+                                                   const ScheduleStatus& stored,
+                                                   base::WallTime now) {
     const auto invalid = [](const char* reason, const std::string& message) {
-        return base::failWith(Told{true, reason, message});
+        return std::unexpected(ScheduleEvent{true, reason, message});
     };
     auto spec = api::parseChaosSchedule(schedule);
     if (!spec) {
@@ -68,12 +68,13 @@ base::Result<Timetable, Told> timetableOf(const base::Json& schedule, base::Wall
         return invalid("NeverFires", "spec.schedule \"" + spec->schedule +
                                          "\" means no time that will ever come");
     }
-    spec->suspend = spec->suspend || isPaused(schedule) || restoreOfSchedule(schedule).holds;
+    spec->suspend =
+        spec->suspend || isPaused(schedule) || restoreOfSchedule(schedule, stored)->holds;
     return Timetable{std::move(*spec), *cron, *zone};
 }
 
-Restore restoreOfSchedule(const base::Json& schedule) {
-    return restoreOf(schedule, base::at(schedule, "/status/timingHash") != nullptr);
+api::Part<Restore> restoreOfSchedule(const base::Json& schedule, const ScheduleStatus& stored) {
+    return restoreOf(schedule, *stored.restored, !stored.timingHash.empty());
 }
 
 std::string timingHashOf(const api::ChaosScheduleSpec& spec) {
@@ -86,21 +87,19 @@ std::string timingHashOf(const api::ChaosScheduleSpec& spec) {
     return base::shortDigest(base::dumpJson(parts));
 }
 
-Seen seenOf(const base::Json& schedule, const Timetable& timetable,
+Seen seenOf(const base::Json& schedule, const ScheduleStatus& stored, const Timetable& timetable,
             const std::vector<base::Json>& runs, base::WallTime now) {
     Seen seen;
     seen.now = std::chrono::floor<std::chrono::microseconds>(now);
     seen.name = base::textAt(schedule, "/metadata/name");
     seen.createdAt = timeIn(schedule, "/metadata/creationTimestamp").value_or(now);
-    seen.lastScheduleTime = timeIn(schedule, "/status/lastScheduleTime");
-    seen.timingChangedAt = hasNewTiming(schedule, timetable.spec)
-                               ? seen.now
-                               : timeIn(schedule, "/status/timingChangedAt");
-    if (const auto* condition = api::conditionOf(schedule, "Scheduled")) {
-        const auto reason = base::viewAt(*condition, "/reason");
-        if (reason == kRunActive || reason == kAppBusy) {
-            seen.waiting = base::textAt(*condition, "/message");
-        }
+    seen.lastScheduleTime = stored.lastScheduleTime;
+    seen.timingChangedAt =
+        hasNewTiming(schedule, stored, timetable.spec) ? seen.now : stored.timingChangedAt;
+    const auto* condition = api::findCondition(stored.conditions, kScheduledCondition);
+    if (condition != nullptr &&
+        (condition->reason == kRunActive || condition->reason == kAppBusy)) {
+        seen.waiting = condition->message;
     }
     for (const auto& object : runs) {
         seen.children.push_back(childOf(object));

@@ -7,21 +7,26 @@
 #include <vector>
 
 #include "base/json.h"
-#include "chaos/model/restore.h"
+#include "chaos/model/schedule_status.h"
 #include "chaos/schedule/decide.h"
 
 namespace chaos::schedule {
 
-base::Result<Timetable, Told> timetableOf(const base::Json& schedule, base::WallTime now);
+base::Result<Timetable, ScheduleEvent> timetableOf(const base::Json& schedule,
+                                                   const ScheduleStatus& stored,
+                                                   base::WallTime now);
 
-Restore restoreOfSchedule(const base::Json& schedule);
+// The condition that says whether a schedule starts its runs.
+inline constexpr const char* kScheduledCondition = "Scheduled";
+
+api::Part<Restore> restoreOfSchedule(const base::Json& schedule, const ScheduleStatus& stored);
 
 // Returns a digest of all the fields that decide when runs start.
 std::string timingHashOf(const api::ChaosScheduleSpec& spec);
 
 // Returns the state of a schedule and of the `runs` that it owns. The application's fields stay
 // unset.
-Seen seenOf(const base::Json& schedule, const Timetable& timetable,
+Seen seenOf(const base::Json& schedule, const ScheduleStatus& stored, const Timetable& timetable,
             const std::vector<base::Json>& runs, base::WallTime now);
 
 std::optional<base::WallTime> timeIn(const base::Json& object, const char* pointer);

@@ -1,6 +1,7 @@
 #include "chaos/schedule/standing.h"
 
 #include <algorithm>
+#include <format>
 #include <string>
 
 #include "api/condition.h"
@@ -9,16 +10,15 @@
 #include "chaos/model/paused.h"
 #include "chaos/report/findings.h"
 #include "chaos/report/history.h"
+#include "chaos/report/report.h"
 
 namespace chaos::schedule {
 namespace {
 
-constexpr const char* kScheduledCondition = "Scheduled";
 constexpr const char* kVerifiedCondition = "Verified";
 constexpr const char* kPausedReason = "Paused";
 // The number of consecutive inconclusive times that is a problem. A single one can be chance.
 constexpr int64_t kInconclusiveTimes = 2;
-constexpr size_t kMaxPendingNotifications = 20;
 constexpr int kMaxQuietTimes = 2000;
 // The limit on findings and caveats in a condition's message, well below the message's own limit.
 constexpr size_t kMaxNotesBytes = 8192;
@@ -50,7 +50,7 @@ api::Condition scheduledCondition(const Reconciled& now) {
     if (base::boolAt(schedule, "/spec/suspend").value_or(false)) {
         return halted(kSuspended, "spec.suspend is set");
     }
-    if (restoreOfSchedule(schedule).holds) {
+    if (restoreOfSchedule(schedule, now.stored)->holds) {
         return halted(kRestored, restoredMessage(schedule, "chaosschedule"));
     }
     if (const auto* failed = stoppedBy(now.timetable.spec, now.seen)) {
@@ -81,148 +81,122 @@ std::optional<base::WallTime> nextTimeOf(const Timetable& timetable, base::WallT
     return std::nullopt;
 }
 
+struct FinishedRun {
+    const base::Json* object;
+    run::Status status;
+};
+
 // Returns the runs that finished after `status.lastRunTime`, oldest first.
-std::vector<const base::Json*> newlyFinished(const Reconciled& now) {
-    const auto endOfRun = [](const base::Json* one) { return timeIn(*one, "/status/completedAt"); };
-    const auto counted = timeIn(now.schedule, "/status/lastRunTime");
-    std::vector<const base::Json*> out;
+std::vector<FinishedRun> newlyFinished(const Reconciled& now) {
+    std::vector<FinishedRun> out;
     for (const auto& one : now.runs) {
-        if (base::at(one, "/status/verdict") != nullptr && endOfRun(&one) > counted) {
-            out.push_back(&one);
+        auto status = api::statusIn<run::Status>(one);
+        if (status.verdict && status.completedAt > now.stored.lastRunTime) {
+            out.push_back({&one, std::move(status)});
         }
     }
-    std::ranges::sort(out, {}, endOfRun);
+    std::ranges::sort(out, {}, [](const FinishedRun& one) { return one.status.completedAt; });
     return out;
 }
 
 // Maintains the status fields that keep the results of runs after the runs are deleted.
 class RunRecord {
   public:
-    RunRecord(const Reconciled& now, base::Json& status, api::Conditions& conditions)
-        : now_(now), status_(status), conditions_(conditions) {
-        for (const char* field : {"lastRun", "lastVerdict", "lastRunTime", "inconclusiveTimes",
-                                  "findings", "caveats"}) {
-            if (const auto* value = base::at(now.schedule, std::string("/status/") + field)) {
-                status_[field] = *value;
-            }
+    RunRecord(const Reconciled& now, ScheduleStatus& status) : now_(now), status_(status) {
+        if (!now.notifies) {
+            status_.pendingNotifications.clear();
         }
-        if (now.notifies) {
-            pending_ = base::arrayAt(now.schedule, "/status/pendingNotifications");
-        }
-        if (api::findCondition(conditions_, kVerifiedCondition) == nullptr) {
+        if (api::findCondition(status_.conditions, kVerifiedCondition) == nullptr) {
             setVerified(api::kUnknown, "NoVerdictYet", "no run has been conclusive yet");
         }
     }
 
-    void addRun(const base::Json& finished) {
-        const auto name = base::textAt(finished, "/metadata/name");
-        const auto verdict = base::textAt(finished, "/status/verdict");
-        const auto why = base::textAt(finished, "/status/reasons/0");
-        const auto outcome = "run " + name + " was " + verdict + (why.empty() ? "" : ": " + why);
-        const auto news = newFindingsOf(finished);
-        if (verdict != "Resilient" || base::textAt(status_, "/lastVerdict", verdict) != verdict ||
-            !news.empty()) {
-            notify(finished, news);
+    void addRun(const FinishedRun& finished) {
+        const auto result = notificationOf(finished);
+        const auto outcome = std::format("run {} was {}{}", result.run, api::word(result.verdict),
+                                         result.message.empty() ? "" : ": " + result.message);
+        const bool isResilient = result.verdict == run::Verdict::Resilient;
+        if (!isResilient || status_.lastVerdict.value_or(result.verdict) != result.verdict ||
+            !result.newFindings.empty()) {
+            notify(result);
         }
-        status_["lastRun"] = name;
-        status_["lastVerdict"] = verdict;
-        status_["lastRunTime"] = base::textAt(finished, "/status/completedAt");
-        if (verdict == "Inconclusive") {
+        status_.lastRun = result.run;
+        status_.lastVerdict = result.verdict;
+        status_.lastRunTime = result.completedAt;
+        if (result.verdict == run::Verdict::Inconclusive) {
             return addInconclusive(outcome);
         }
-        status_["inconclusiveTimes"] = 0;
-        report::putFindingsAndCaveats(finished, status_);
-        const auto notes = base::cutUtf8(report::notesAfterVerdict(status_), kMaxNotesBytes);
-        if (verdict == "Resilient") {
-            setVerified(api::kTrue, verdict, "run " + name + " met every expectation" + notes);
+        status_.inconclusiveTimes = 0;
+        status_.findings = result.findings;
+        status_.caveats = result.caveats;
+        const auto notes = base::cutUtf8(report::notesAfterVerdict(result.findings, result.caveats),
+                                         kMaxNotesBytes);
+        if (isResilient) {
+            setVerified(api::kTrue, api::word(result.verdict),
+                        std::format("run {} met every expectation{}", result.run, notes));
         } else {
             setVerified(api::kFalse, "RunFailed",
-                        outcome + notes + "; see " + reportCommand(now_.schedule, name));
+                        std::format("{}{}; see {}", outcome, notes,
+                                    reportCommand(now_.schedule, result.run)));
         }
     }
 
     void addInconclusive(const std::string& what) {
-        const auto times = base::intAt(status_, "/inconclusiveTimes").value_or(0) + 1;
-        status_["inconclusiveTimes"] = times;
+        const auto times = status_.inconclusiveTimes.value_or(0) + 1;
+        status_.inconclusiveTimes = times;
         if (times >= kInconclusiveTimes) {
-            setVerified(api::kFalse, "ProvesNothing",
-                        "the last " + std::to_string(times) +
-                            " scheduled times gave no verdict on the application; " + what);
-        }
-    }
-
-    void finish() {
-        if (!pending_.empty()) {
-            status_["pendingNotifications"] = pending_;
+            setVerified(
+                api::kFalse, "ProvesNothing",
+                std::format("the last {} scheduled times gave no verdict on the application; {}",
+                            times, what));
         }
     }
 
   private:
     void setVerified(const char* status, const std::string& reason, const std::string& message) {
-        api::setCondition(conditions_,
+        api::setCondition(status_.conditions,
                           conditionFor(now_.schedule, kVerifiedCondition, status, reason, message),
                           now_.seen.now);
     }
 
-    // Returns the reasons of the findings that the last conclusive run did not have. Only reasons
-    // are compared, because the evidence differs with every run.
-    std::vector<std::string> newFindingsOf(const base::Json& finished) const {
-        const auto known = report::findingsIn(status_);
-        std::vector<std::string> out;
-        for (const auto& one : report::findingsIn(finished.at("status"))) {
-            if (std::ranges::count(known, one.reason, &run::Finding::reason) == 0) {
-                out.push_back(one.reason);
+    Notification notificationOf(const FinishedRun& finished) const {
+        const auto& [object, status] = finished;
+        const auto name = base::textAt(*object, "/metadata/name");
+        const auto* failed = stoppedBy(now_.timetable.spec, now_.seen);
+        Notification out{.run = name,
+                         .app = base::textAt(*object, "/spec/app"),
+                         .verdict = status.verdict.value_or(run::Verdict::Inconclusive),
+                         .reason = status.reason,
+                         .message = status.firstReason(),
+                         .completedAt = status.completedAt,
+                         .stopped = failed != nullptr && failed->name == name,
+                         .findings = status.findings,
+                         .caveats = report::caveatsOf(*object, status),
+                         .harm = report::remainingHarm(*object)};
+        // Only reasons are compared, because the evidence differs with every run.
+        for (const auto& one : status.findings) {
+            if (!std::ranges::contains(status_.findings, one.reason, &run::Finding::reason)) {
+                out.newFindings.push_back(one.reason);
             }
         }
         return out;
     }
 
-    void notify(const base::Json& finished, const std::vector<std::string>& newFindings) {
+    void notify(const Notification& notification) {
         // A stored status without `timingHash` has no record of the runs that were already reported.
-        if (!now_.notifies || base::at(now_.schedule, "/status/timingHash") == nullptr) {
+        if (!now_.notifies || now_.stored.timingHash.empty()) {
             return;
         }
-        if (pending_.size() >= kMaxPendingNotifications) {
-            pending_.erase(pending_.begin());
+        auto& pending = status_.pendingNotifications;
+        if (pending.size() >= kMaxPendingNotifications) {
+            pending.erase(pending.begin());
         }
-        const auto name = base::textAt(finished, "/metadata/name");
-        const auto* failed = stoppedBy(now_.timetable.spec, now_.seen);
-        pending_.push_back({{"run", name},
-                            {"app", base::textAt(finished, "/spec/app")},
-                            {"verdict", base::textAt(finished, "/status/verdict")},
-                            {"reason", base::textAt(finished, "/status/reason")},
-                            {"message", base::textAt(finished, "/status/reasons/0")},
-                            {"completedAt", base::textAt(finished, "/status/completedAt")},
-                            {"stopped", failed != nullptr && failed->name == name}});
-        auto& added = pending_.back();
-        report::putFindingsAndCaveats(finished, added);
-        if (!newFindings.empty()) {
-            added["newFindings"] = newFindings;
-        }
-        if (const auto harm = report::remainingHarm(finished); !harm.empty()) {
-            added["harm"] = harm;
-        }
+        pending.push_back(notification);
     }
 
     const Reconciled& now_;
-    base::Json& status_;
-    api::Conditions& conditions_;
-    base::Json pending_ = base::Json::array();
+    ScheduleStatus& status_;
 };
-
-void addTimes(const Reconciled& now, bool startsRuns, base::Json& status) {
-    const auto& seen = now.seen;
-    if (const auto last = std::max(now.decision.lastScheduleTime, seen.lastScheduleTime)) {
-        status["lastScheduleTime"] = base::formatTime(*last);
-    }
-    if (const auto next = startsRuns ? nextTimeOf(now.timetable, seen.now) : std::nullopt) {
-        status["nextScheduleTime"] = base::formatTime(*next);
-    }
-    status["timingHash"] = timingHashOf(now.timetable.spec);
-    if (seen.timingChangedAt) {
-        status["timingChangedAt"] = base::formatMicroTime(*seen.timingChangedAt);
-    }
-}
 
 }  // namespace
 
@@ -231,57 +205,60 @@ std::string acknowledgeCommand(const std::string& namespace_, const std::string&
            kAcknowledgedAnnotation + "=true";
 }
 
-base::Json statusOf(const Reconciled& now) {
-    base::Json status{{"active", base::Json::array()}};
-    for (const auto& child : now.seen.children) {
+ScheduleStatus statusOf(const Reconciled& now) {
+    const auto& seen = now.seen;
+    auto status = now.stored;
+    auto& active = status.active.emplace();
+    for (const auto& child : seen.children) {
         if (child.active()) {
-            status["active"].push_back(child.name);
+            active.push_back(child.name);
         }
     }
-    auto conditions = api::parseConditions(base::arrayAt(now.schedule, "/status/conditions"));
     const auto scheduled = scheduledCondition(now);
-    api::setCondition(conditions, scheduled, now.seen.now);
-    addTimes(now, scheduled.status == api::kTrue, status);
-    restoreOfSchedule(now.schedule).writeTo(status);
-    RunRecord record(now, status, conditions);
-    for (const auto* finished : newlyFinished(now)) {
-        record.addRun(*finished);
+    api::setCondition(status.conditions, scheduled, seen.now);
+    status.lastScheduleTime = std::max(now.decision.lastScheduleTime, seen.lastScheduleTime);
+    status.nextScheduleTime =
+        scheduled.status == api::kTrue ? nextTimeOf(now.timetable, seen.now) : std::nullopt;
+    status.timingHash = timingHashOf(now.timetable.spec);
+    status.timingChangedAt = seen.timingChangedAt;
+    status.restored = restoreOfSchedule(now.schedule, now.stored);
+    RunRecord record(now, status);
+    for (const auto& finished : newlyFinished(now)) {
+        record.addRun(finished);
     }
     if (now.decision.skippedUnwillingly) {
         record.addInconclusive(now.decision.told.back().text);
     }
-    record.finish();
-    status["conditions"] = api::toJson(conditions);
+    status.regression.reset();
     report::addHistory(now.schedule, now.runs, status);
     return status;
 }
 
-base::Json statusOfInvalid(const base::Json& schedule, const Told& problem, base::WallTime now) {
-    auto status = schedule.value("status", base::Json::object());
-    auto conditions = api::parseConditions(base::arrayAt(status, "/conditions"));
+ScheduleStatus statusOfInvalid(const base::Json& schedule, const ScheduleStatus& stored,
+                               const ScheduleEvent& problem, base::WallTime now) {
+    auto status = stored;
     api::setCondition(
-        conditions,
+        status.conditions,
         conditionFor(schedule, kScheduledCondition, api::kFalse, problem.reason, problem.text),
         now);
-    status["conditions"] = api::toJson(conditions);
-    status.erase("nextScheduleTime");
-    restoreOfSchedule(schedule).writeTo(status);
-    status["timingHash"] = "invalid";  // so that any correction is a change of the timing
+    status.nextScheduleTime.reset();
+    if (auto restored = restoreOfSchedule(schedule, stored)) {
+        status.restored = std::move(restored);
+    }
+    status.timingHash = "invalid";  // so that any correction is a change of the timing
     return status;
 }
 
-std::optional<Told> problemOf(const base::Json& schedule) {
-    const auto conditions = api::parseConditions(base::arrayAt(schedule, "/status/conditions"));
+std::optional<ScheduleEvent> problemOf(const ScheduleStatus& status) {
     for (const char* type : {kScheduledCondition, kVerifiedCondition}) {
-        const auto* condition = api::findCondition(conditions, type);
+        const auto* condition = api::findCondition(status.conditions, type);
         if (condition != nullptr && condition->status == api::kFalse &&
             condition->reason != kSuspended && condition->reason != kPausedReason) {
-            return Told{true, condition->reason, condition->message};
+            return ScheduleEvent{true, condition->reason, condition->message};
         }
     }
-    if (base::textAt(schedule, "/status/regression/verdict") == "Worse") {
-        return Told{true, "WorseThanBaseline",
-                    base::textAt(schedule, "/status/regression/message")};
+    if (status.regression->verdict == Trend::Worse) {
+        return ScheduleEvent{true, "WorseThanBaseline", status.regression->message};
     }
     return std::nullopt;
 }

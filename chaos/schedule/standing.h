@@ -14,6 +14,7 @@ namespace chaos::schedule {
 
 struct Reconciled {
     const base::Json& schedule;
+    const ScheduleStatus& stored;
     const Timetable& timetable;
     const Seen& seen;
     const Decision& decision;
@@ -21,9 +22,10 @@ struct Reconciled {
     bool notifies = false;  // a webhook is configured
 };
 
-base::Json statusOf(const Reconciled& now);
+ScheduleStatus statusOf(const Reconciled& now);
 // Returns the status of a schedule whose timetable is invalid.
-base::Json statusOfInvalid(const base::Json& schedule, const Told& problem, base::WallTime now);
+ScheduleStatus statusOfInvalid(const base::Json& schedule, const ScheduleStatus& stored,
+                               const ScheduleEvent& problem, base::WallTime now);
 
 // Returns the kubectl command that resumes a schedule stopped by this run, without deleting the
 // run.
@@ -31,6 +33,6 @@ std::string acknowledgeCommand(const std::string& namespace_, const std::string&
 
 // Returns the problem that a schedule's status shows: it has stopped, its last run failed, or its
 // runs prove nothing. A suspension is deliberate, and is not a problem.
-std::optional<Told> problemOf(const base::Json& schedule);
+std::optional<ScheduleEvent> problemOf(const ScheduleStatus& status);
 
 }  // namespace chaos::schedule

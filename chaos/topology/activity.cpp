@@ -1,35 +1,37 @@
 #include "chaos/topology/activity.h"
 
+#include <format>
+
 #include "api/scalable_app.h"
-#include "base/json.h"
 
 namespace chaos::topology {
 
 bool isImporting(const api::ScalableApp& spec) {
     return spec.database && spec.database->import &&
-           base::textAt(spec.lastStatus, "/database/import/step") != "Done";
+           spec.status.database->import->step != api::ImportStep::Done;
 }
 
-Activity parseActivity(const base::Json& app, const api::ScalableApp& spec) {
+Activity activityOf(const api::ScalableApp& spec) {
+    const auto& status = spec.status;
     const auto holds = [&](const char* type) {
-        const auto* condition = api::findCondition(spec.conditions, type);
+        const auto* condition = api::findCondition(status.conditions, type);
         return condition != nullptr && condition->status == api::kTrue;
     };
     if (spec.maintenance.enabled || holds("InMaintenance")) {
         return {Busy::Exclusive,
                 "the application is in maintenance, so the load balancer answers in its place"};
     }
-    if (const auto step = base::textAt(app, "/status/canary/step");
-        step == "Starting" || step == "Testing" || step == "Suspended") {
+    if (const auto step = status.canary->step; step == api::CanaryStep::Starting ||
+                                               step == api::CanaryStep::Testing ||
+                                               step == api::CanaryStep::Suspended) {
         return {
             Busy::Exclusive,
             "a canary release is being tested, and the probe's requests would count as visitors"};
     }
-    for (const auto& operation : base::arrayAt(app, "/status/operations")) {
-        const auto step = base::textAt(operation, "/step");
-        if (!step.empty() && step != "Succeeded" && step != "Failed") {
-            return {Busy::Working, "the operation " + base::textAt(operation, "/kind") + " of " +
-                                       base::textAt(operation, "/set") + " is running"};
+    for (const auto& operation : status.operations) {
+        if (!operation.step.empty() && operation.running()) {
+            return {Busy::Working, std::format("the operation {} of {} is running",
+                                               api::word(operation.kind), operation.set)};
         }
     }
     if (isImporting(spec)) {
@@ -38,9 +40,8 @@ Activity parseActivity(const base::Json& app, const api::ScalableApp& spec) {
     if (holds("HighErrorRate")) {
         return {Busy::Working, "the application has the condition HighErrorRate"};
     }
-    const auto observed = base::intAt(app, "/status/observedGeneration");
     if (holds("Reconciling") ||
-        (observed && observed != base::intAt(app, "/metadata/generation"))) {
+        (status.observedGeneration >= 0 && status.observedGeneration != spec.generation)) {
         return {Busy::Settling, "a change is being rolled out"};
     }
     return holds("Ready") ? Activity() : Activity{Busy::Settling, "the application is not Ready"};

@@ -4,8 +4,6 @@
 
 #include <string>
 
-#include "base/json_fwd.h"
-
 namespace api {
 struct ScalableApp;
 }
@@ -24,8 +22,8 @@ struct Activity {
     std::string why = {};  // has no changing figures, because a schedule writes it to its status
 };
 
-// Returns what the application is busy with. `spec` is the parsed form of `app`.
-Activity parseActivity(const base::Json& app, const api::ScalableApp& spec);
+// Returns what the application is busy with.
+Activity activityOf(const api::ScalableApp& spec);
 bool isImporting(const api::ScalableApp& spec);
 
 }  // namespace chaos::topology

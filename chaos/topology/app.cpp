@@ -2,40 +2,37 @@
 #include <algorithm>
 #include <utility>
 
-#include "api/release_entry.h"
 #include "api/scalable_app.h"
-#include "base/lower_case.h"
+#include "base/text.h"
 #include "chaos/topology/topology.h"
 
 namespace chaos::topology {
 namespace {
 
-api::Conditions withWarnings(api::Conditions reports, const base::Json& app) {
-    const auto add = [&](const char* type, const base::Json& item, const std::string& prefix) {
-        auto& report = reports.emplace_back();
-        report.type = type;
-        report.status.clear();
-        report.reason = base::textAt(item, "/reason");
-        report.message = prefix + base::textAt(item, "/message");
-    };
-    for (const auto& warning : base::arrayAt(app, "/status/warnings")) {
-        add("warning", warning, "");
+void readConditionsAndWarnings(const api::AppStatus& status, App& out) {
+    if (const auto* ready = api::findCondition(status.conditions, "Ready")) {
+        out.ready = ready->status == api::kTrue;
+        out.readyMessage = ready->message;
+        base::WallTime since;
+        if (out.ready && base::parseTime(ready->lastTransitionTime, since)) {
+            out.readySince = since;
+        }
+    } else {
+        out.readyMessage = "it has no Ready condition yet";
     }
-    if (const auto* cause = base::at(app, "/status/rootCause")) {
-        const auto pod = base::textAt(*cause, "/pod");
-        add("root cause", *cause, pod.empty() ? "" : pod + ": ");
-    }
-    return reports;
-}
-
-std::vector<std::string> primariesThatSteppedDown(const base::Json& app) {
-    std::vector<std::string> out;
-    for (const auto& warning : base::arrayAt(app, "/status/warnings")) {
-        if (base::viewAt(warning, "/reason") == "PrimarySteppedDown") {
-            out.push_back(base::textAt(warning, "/pod"));
+    const auto* reconciling = api::findCondition(status.conditions, "Reconciling");
+    out.reconciling = reconciling != nullptr && reconciling->status == api::kTrue;
+    out.reports = status.conditions;
+    for (const auto& warning : status.warnings) {
+        out.reports.push_back({"warning", "", warning.reason, warning.message, 0, ""});
+        if (warning.reason == "PrimarySteppedDown") {
+            out.steppedDown.push_back(warning.pod);
         }
     }
-    return out;
+    if (const auto& cause = status.rootCause) {
+        const auto prefix = cause->pod.empty() ? "" : cause->pod + ": ";
+        out.reports.push_back({"root cause", "", cause->reason, prefix + cause->message, 0, ""});
+    }
 }
 
 // Returns why the cache must not be flushed, or "". Only a cache that may evict any key is known to
@@ -129,7 +126,7 @@ void readServers(const api::ScalableApp& spec, App& out) {
     out.ownServers = ownServersOf(spec);
 }
 
-void readBacklogs(const api::ScalableApp& spec, const base::Json& app, App& out) {
+void readBacklogs(const api::ScalableApp& spec, App& out) {
     for (const auto& worker : spec.workers) {
         if (!worker.queue.empty() || !worker.redisLists.empty()) {
             out.backlogs[worker.name] = std::nullopt;
@@ -137,39 +134,34 @@ void readBacklogs(const api::ScalableApp& spec, const base::Json& app, App& out)
             out.hasOtherWorkers = true;
         }
     }
-    for (const auto& item : base::arrayAt(app, "/status/workers/backlogs")) {
-        if (const auto known = out.backlogs.find(base::textAt(item, "/name"));
-            known != out.backlogs.end()) {
-            known->second = base::intAt(item, "/jobs");
+    for (const auto& backlog : spec.status.workers->backlogs) {
+        if (out.backlogs.contains(backlog.name)) {
+            out.backlogs[backlog.name] = backlog.jobs;
         }
     }
 }
 
 void readServingRelease(const api::ScalableApp& spec, App& out) {
-    const auto& record = spec.remembered.release;
-    out.image = record.image.empty() ? spec.web.image : record.image;
-    for (const auto& entry : record.history) {
-        if (api::isGoodRelease(entry) && base::viewAt(entry, "/image") == out.image) {
-            out.releaseNumber = base::intAt(entry, "/number").value_or(0);
+    const auto& web = *spec.status.web;
+    out.image = web.image.empty() ? spec.web.image : web.image;
+    for (const auto& entry : web.releases) {
+        if (entry.isGood() && entry.image == out.image) {
+            out.releaseNumber = entry.number;
         }
     }
 }
 
-void readSetsAndShards(const base::Json& app, App& out) {
-    for (const auto& set : base::arrayAt(app, "/status/sets")) {
-        const auto tier = base::textAt(set, "/tier");
-        out.sets.push_back(
-            {.tier = tier == kSharding ? tier + "/" + base::textAt(set, "/id") : tier,
-             .size = base::intAt(set, "/size").value_or(0),
-             .primary = base::textAt(set, "/primary"),
-             .binding = base::textAt(set, "/binding")});
+void readSetsAndShards(const api::AppStatus& status, App& out) {
+    for (const auto& set : status.sets) {
+        out.sets.push_back({.tier = set.tier == kSharding ? set.tier + "/" + set.id : set.tier,
+                            .size = set.size,
+                            .primary = set.primary,
+                            .binding = set.binding});
     }
     int64_t index = 0;
-    for (const auto& shard : base::arrayAt(app, "/status/sharding/shards")) {
-        const auto cluster = base::intAt(shard, "/cluster");
-        if (cluster && base::textAt(shard, "/name").starts_with("shard_") &&
-            !shard.contains("inApp")) {
-            out.shards[index] = *cluster;
+    for (const auto& shard : status.sharding->shards) {
+        if (shard.cluster && shard.name.starts_with("shard_") && !shard.inApp) {
+            out.shards[index] = *shard.cluster;
         }
         ++index;
     }
@@ -185,24 +177,11 @@ App parseApp(const base::Json& app) {
     out.generation = base::intAt(app, "/metadata/generation").value_or(0);
     out.optedIn = labelOf(app, kOptInLabel) == kOptInValue;
     out.deleting = base::at(app, "/metadata/deletionTimestamp") != nullptr;
-    auto conditions = api::parseConditions(base::arrayAt(app, "/status/conditions"));
-    if (const auto* ready = api::findCondition(conditions, "Ready")) {
-        out.ready = ready->status == api::kTrue;
-        out.readyMessage = ready->message;
-        base::WallTime since;
-        if (out.ready && base::parseTime(ready->lastTransitionTime, since)) {
-            out.readySince = since;
-        }
-    } else {
-        out.readyMessage = "it has no Ready condition yet";
-    }
-    const auto* reconciling = api::findCondition(conditions, "Reconciling");
-    out.reconciling = reconciling != nullptr && reconciling->status == api::kTrue;
-    out.platform = api::platformOf(app);
-    readSetsAndShards(app, out);
-    out.steppedDown = primariesThatSteppedDown(app);
-    out.reports = withWarnings(std::move(conditions), app);
     const auto spec = api::parseScalableApp(app, api::UnknownFields::Ignore);
+    const auto status = spec ? spec->status : api::statusIn<api::AppStatus>(app);
+    out.platform = api::platformOf(status);
+    readConditionsAndWarnings(status, out);
+    readSetsAndShards(status, out);
     if (!spec) {
         // The operator rejects this spec too, but may not have updated the status yet.
         out.ready = false;
@@ -213,9 +192,9 @@ App parseApp(const base::Json& app) {
     }
     readRequestPath(*spec, out);
     readServers(*spec, out);
-    readBacklogs(*spec, app, out);
+    readBacklogs(*spec, out);
     readServingRelease(*spec, out);
-    out.activity = parseActivity(app, *spec);
+    out.activity = activityOf(*spec);
     return out;
 }
 

@@ -100,7 +100,7 @@ Comparison recovery(const Status& status) {
 
 }  // namespace
 
-std::vector<Comparison> compare(const Status& status, bool readinessTells) {
+std::vector<Comparison> compare(const Status& status, bool affectsReadiness) {
     if (!status.prediction || !status.measurements) {
         return {};
     }
@@ -109,7 +109,7 @@ std::vector<Comparison> compare(const Status& status, bool readinessTells) {
         if (!status.evidence.empty()) {  // otherwise nobody is to die
             out.push_back(pods(status));
         }
-        if (readinessTells) {
+        if (affectsReadiness) {
             out.push_back(ready(status));
         }
     }
@@ -120,7 +120,7 @@ std::vector<Comparison> compare(const Status& status, bool readinessTells) {
     auto lowest = lowestByZone(status);
     for (const auto& zone : status.prediction->zones) {
         auto seen = lowest.find(zone.name);
-        if (readinessTells && !zone.name.empty() && zone.before != zone.after &&
+        if (affectsReadiness && !zone.name.empty() && zone.before != zone.after &&
             seen != lowest.end()) {
             out.push_back(
                 fewest(status, "fewest ready pods in " + zone.name, zone.after, seen->second));

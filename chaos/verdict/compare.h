@@ -11,7 +11,7 @@ namespace chaos::run {
 // The text that replaces a prediction which could not be made. No observation matches it.
 inline constexpr const char* kNotKnown = "not known";
 
-// Returns the comparisons. `readinessTells` says that the fault makes its targets unready.
-std::vector<Comparison> compare(const Status& status, bool readinessTells = true);
+// Returns the comparisons. `affectsReadiness` says that the fault makes its targets unready.
+std::vector<Comparison> compare(const Status& status, bool affectsReadiness = true);
 
 }  // namespace chaos::run

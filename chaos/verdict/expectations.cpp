@@ -1,8 +1,7 @@
 #include "chaos/verdict/expectations.h"
 
 #include <algorithm>
-#include <array>
-#include <cstdio>
+#include <format>
 
 #include "chaos/verdict/verdict.h"
 
@@ -176,9 +175,7 @@ std::string took(const run::Measurements& all, const char* measure, int64_t most
 }
 
 std::string fixed(double value, int digits) {
-    std::array<char, 32> text{};
-    std::snprintf(text.data(), text.size(), "%.*f", digits, value);
-    return text.data();
+    return std::format("{:.{}f}", value, digits);
 }
 
 std::string seconds(int64_t milliseconds) {

@@ -11,8 +11,7 @@
 
 namespace chaos::verdict {
 
-// How well an expectation was met. Unknown means that an observation gap hides it (model/sight.h).
-enum class Grade { Holds, Narrowly, Broken, Unknown };
+using run::Grade;
 
 struct Assertion {
     Grade grade = Grade::Holds;

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <chrono>
 
+#include "base/text.h"
+
 namespace chaos::verdict {
 namespace {
 
@@ -97,11 +99,12 @@ std::vector<Assertion> judgeClosingCheck(const Case& of) {
     }
     const auto name = "closing check " + of.spec.load.closingChecks.front().name;
     const auto closing = recovery && recovery->closing ? *recovery->closing : run::Closing();
-    std::string numbers =
-        closing.failedStep.empty() ? "" : "the step " + closing.failedStep + " failed";
-    for (const auto& count : closing.counts) {
-        numbers += (numbers.empty() ? "" : "; ") + countText(count);
+    std::vector<std::string> parts;
+    if (!closing.failedStep.empty()) {
+        parts.push_back("the step " + closing.failedStep + " failed");
     }
+    std::ranges::transform(closing.counts, std::back_inserter(parts), countText);
+    const auto numbers = base::join(parts, "; ");
     switch (closing.outcome) {
         case run::ClosingOutcome::Passed:
             return {{Grade::Holds, "",
@@ -122,10 +125,7 @@ bool asksNoFindings(const api::ChaosExperimentSpec& spec) {
 }
 
 std::vector<Assertion> judgeNoFindings(const Case& of) {
-    std::string reasons;
-    for (const auto& finding : of.status.findings) {
-        reasons += (reasons.empty() ? "" : ", ") + finding.reason;
-    }
+    const auto reasons = base::join(of.status.findings, ", ", &run::Finding::reason);
     if (reasons.empty()) {
         return {{Grade::Holds, "", "noFindings holds: no check saw a weakness"}};
     }

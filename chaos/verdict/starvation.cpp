@@ -1,7 +1,10 @@
 #include "chaos/verdict/starvation.h"
 
 #include <chrono>
+#include <format>
 #include <vector>
+
+#include "base/text.h"
 
 namespace chaos::verdict {
 namespace {
@@ -49,21 +52,16 @@ std::string starvation(const run::Status& status) {
     if (!status.measurements) {
         return "";
     }
-    std::string out;
+    std::vector<std::string> starved;
     for (const auto& [observer, missed, total] : coverageOf(status)) {
         if (missed > 0 && missed * kStarvedOneIn >= total) {
-            out.append(out.empty() ? "the figures are incomplete, because an observer was starved "
-                                     "of CPU or interrupted: "
-                                   : ", ")
-                .append(observer)
-                .append(" missed ")
-                .append(std::to_string(missed))
-                .append(" of ")
-                .append(std::to_string(total))
-                .append(" s");
+            starved.push_back(std::format("{} missed {} of {} s", observer, missed, total));
         }
     }
-    return out;
+    return starved.empty() ? ""
+                           : "the figures are incomplete, because an observer was starved of CPU "
+                             "or interrupted: " +
+                                 base::join(starved, ", ");
 }
 
 }  // namespace chaos::verdict

@@ -178,7 +178,7 @@ std::optional<Gate> ledgerGates(const api::ChaosExperimentSpec& spec, const run:
 }
 
 Judgement inconclusive(const Gate& gate) {
-    return {run::Verdict::Inconclusive, gate.reason, {gate.message}};
+    return {run::Verdict::Inconclusive, gate.reason, {gate.message}, {Grade::Unknown}};
 }
 
 Judgement grade(const std::vector<Assertion>& assertions) {
@@ -187,7 +187,6 @@ Judgement grade(const std::vector<Assertion>& assertions) {
     const Assertion* unknown = nullptr;
     const Assertion* deciding = nullptr;
     for (const auto& assertion : assertions) {
-        out.reasons.push_back(assertion.message);
         if (assertion.grade == Grade::Unknown) {
             unknown = unknown == nullptr ? &assertion : unknown;
         } else if (assertion.grade > worst) {
@@ -205,8 +204,12 @@ Judgement grade(const std::vector<Assertion>& assertions) {
     // Conditions and events quote only the first reason.
     if (deciding != nullptr) {
         out.reason = deciding->reason;
-        std::erase(out.reasons, deciding->message);
-        out.reasons.insert(out.reasons.begin(), deciding->message);
+        out.add(deciding->grade, deciding->message);
+    }
+    for (const auto& assertion : assertions) {
+        if (deciding == nullptr || assertion.message != deciding->message) {
+            out.add(assertion.grade, assertion.message);
+        }
     }
     return out;
 }
@@ -285,7 +288,7 @@ Judgement judge(const api::ChaosExperimentSpec& spec, const run::Status& status,
     if (verdictIf(true) != verdictIf(false)) {
         return inconclusive({kProbeBlind, missed + ", and the verdict depends on the rest"});
     }
-    out.reasons.push_back(missed + ": whatever happened in the rest, the verdict is the same");
+    out.add(Grade::Holds, missed + ": whatever happened in the rest, the verdict is the same");
     return out;
 }
 

@@ -41,7 +41,13 @@ namespace chaos::verdict {
 struct Judgement {
     run::Verdict verdict = run::Verdict::Inconclusive;
     std::string reason;  // the verdict's cause, as one CamelCase word
-    std::vector<std::string> reasons;
+    std::vector<std::string> reasons = {};
+    std::vector<run::Grade> grades = {};  // one for each of `reasons`
+
+    void add(run::Grade grade, std::string sentence) {
+        reasons.push_back(std::move(sentence));
+        grades.push_back(grade);
+    }
 };
 
 // Returns the verdict. `status` must have measurements and evidence, and `unproved` is the result

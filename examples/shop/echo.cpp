@@ -39,7 +39,7 @@ void echoNextMessage(const std::shared_ptr<Echo>& echo) {
 
 }  // namespace
 
-bool asksForEcho(const EchoRequest& request) {
+bool isEchoRequest(const EchoRequest& request) {
     return request.target() == "/echo" && boost::beast::websocket::is_upgrade(request);
 }
 

@@ -11,7 +11,7 @@ namespace shop {
 
 using EchoRequest = boost::beast::http::request<boost::beast::http::string_body>;
 
-bool asksForEcho(const EchoRequest& request);
+bool isEchoRequest(const EchoRequest& request);
 
 // Starts an echo session and returns immediately. The socket's executor completes the handshake and
 // echoes messages until the client disconnects or the executor stops.

@@ -75,7 +75,7 @@ int work(const shop::Options& options) {
     });
     std::cout << "shop worker handles " << (options.thumbnails ? "pictures" : "orders")
               << std::endl;
-    shop::workOff(options, hostname(), stop.get_token());
+    shop::runQueueWorker(options, hostname(), stop.get_token());
     std::cout << "shop worker stopped" << std::endl;
     return 0;
 }

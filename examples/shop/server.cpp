@@ -187,7 +187,7 @@ class Server::Impl {
         }
         connection.busy = true;
         const HttpRequest request = parser.release();
-        if (asksForEcho(request)) {
+        if (isEchoRequest(request)) {
             // A WebSocket never finishes, so a shop that stops does not wait for it.
             startEcho(connection.stream.release_socket(), request);
             co_return false;

@@ -76,7 +76,7 @@ Shop::Shop(const Options& options, const std::string& hostname)
                                                                 .replica = replica_.get()});
 }
 
-Response Shop::signedBy(Response response) const {
+Response Shop::withPodHeaders(Response response) const {
     response.headers.push_back({.name = "Cache-Control", .value = "no-store"});
     response.headers.push_back({.name = "X-Pod", .value = hostname_});
     if (!zone_.empty()) {
@@ -87,11 +87,12 @@ Response Shop::signedBy(Response response) const {
 
 std::vector<Route> Shop::routes() {
     const auto route = [this](const char* path, Method method, auto answer) {
-        return Route{
-            .path = path,
-            .method = method,
-            .slow = true,
-            .answer = [this, answer](const Request& request) { return signedBy(answer(request)); }};
+        return Route{.path = path,
+                     .method = method,
+                     .slow = true,
+                     .answer = [this, answer](const Request& request) {
+                         return withPodHeaders(answer(request));
+                     }};
     };
     const auto shown = [&](const char* path, Method method, auto answer) {
         return route(path, method, [this, answer](const Request& request) {

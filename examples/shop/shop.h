@@ -34,7 +34,7 @@ class Shop {
     Response products() const;
     Response placeOrder(const Request& request);
     Response order(const Request& request);
-    Response signedBy(Response response) const;
+    Response withPodHeaders(Response response) const;
 
     const std::string hostname_;
     const std::string zone_;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <ctime>
+#include <format>
 #include <random>
 
 namespace shop {
@@ -81,11 +82,7 @@ std::optional<int64_t> Visits::active() {
 
 std::string newKey() {
     std::random_device random;  // the kernel's
-    std::string key;
-    while (key.size() < 32) {
-        key += "0123456789abcdef"[random() % 16];
-    }
-    return key;
+    return std::format("{:08x}{:08x}{:08x}{:08x}", random(), random(), random(), random());
 }
 
 bool isKey(std::string_view text) {

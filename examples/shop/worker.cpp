@@ -83,7 +83,8 @@ void consume(const Task& task, const Options& options, const std::stop_token& st
 
 }  // namespace
 
-void workOff(const Options& options, const std::string& hostname, const std::stop_token& stop) {
+void runQueueWorker(const Options& options, const std::string& hostname,
+                    const std::stop_token& stop) {
     Database database(options.stores.database);
     if (options.thumbnails) {
         Pictures pictures(database, options.stores);

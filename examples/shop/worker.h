@@ -1,7 +1,7 @@
 // The worker, which processes queued orders (or pictures, with `thumbnails`) one at a time.
 //
 // A message is acknowledged only after the database has recorded the result, and a redelivery
-// changes nothing. While the database is down, the worker holds the current message. workOff()
+// changes nothing. While the database is down, the worker holds the current message. runQueueWorker()
 // blocks until a stop is requested and the current message is finished.
 #pragma once
 
@@ -12,6 +12,7 @@
 
 namespace shop {
 
-void workOff(const Options& options, const std::string& hostname, const std::stop_token& stop);
+void runQueueWorker(const Options& options, const std::string& hostname,
+                    const std::stop_token& stop);
 
 }  // namespace shop

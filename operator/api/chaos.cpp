@@ -376,7 +376,7 @@ base::Result<ChaosExperimentSpec> parseChaosSpec(const base::Json& object) {
         return base::fail("spec.app: names no ScalableApp");
     }
     if (problem.found()) {
-        return base::fail(problem.all.front());
+        return base::fail(problem.all.front().line);
     }
     return out;
 }

@@ -175,7 +175,7 @@ base::Result<ChaosJourney> parseChaosJourney(const base::Json& item) {
     readJourney(fields, out);
     fields.end();
     if (problem.found()) {
-        return base::fail(problem.all.front());
+        return base::fail(problem.all.front().line);
     }
     out.json = base::dumpJson(item);
     return out;

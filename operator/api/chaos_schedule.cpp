@@ -53,7 +53,7 @@ void readQuietHours(Fields& spec, std::vector<QuietHours>& out) {
                   auto fromMinute = minutes(begin);
                   auto toMinute = minutes(end);
                   if (!fromMinute || !toMinute) {
-                      item.problem().add(item.path() + ": from and to are times of day as 22:00");
+                      item.problem().add(item.path(), "from and to are times of day as 22:00");
                       return;
                   }
                   quiet.fromMinute = *fromMinute;
@@ -116,7 +116,7 @@ base::Result<ChaosScheduleSpec> parseChaosSchedule(const base::Json& object) {
                 [&](Fields& spec) { readSchedule(spec, out, experiment); });
     out.app = experiment.app;
     if (problem.found()) {
-        return base::fail(problem.all.front());
+        return base::fail(problem.all.front().line);
     }
     if (out.schedule.empty()) {
         return base::fail("spec.schedule: is empty: give a cron line, as \"0 11 * * MON-FRI\"");

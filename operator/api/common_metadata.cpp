@@ -113,7 +113,7 @@ CommonMetadata commonMetadataIn(const Json& metadata) {
     if (record.empty()) {
         return out;
     }
-    const auto keys = base::parseJson(record).valueOr(Json::object());
+    const auto keys = base::parseJson(record).value_or(Json::object());
     for (const auto& part : kMetadataParts) {
         const auto present = metadata.value(part.field, Json::object());
         for (const auto& key : base::arrayAt(keys, std::string("/") + part.field)) {

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "base/json.h"
-
 namespace api {
 
 const Condition* findCondition(const Conditions& conditions, const std::string& type) {
@@ -30,34 +28,22 @@ void removeCondition(Conditions& conditions, const std::string& type) {
     std::erase_if(conditions, [&](const Condition& condition) { return condition.type == type; });
 }
 
-Conditions parseConditions(const base::Json& array) {
-    Conditions out;
-    if (!array.is_array()) {
-        return out;
-    }
-    for (const auto& item : array) {
-        auto text = [&](const char* pointer) { return base::stringAt(item, pointer).value_or(""); };
-        out.push_back({.type = text("/type"),
-                       .status = text("/status"),
-                       .reason = text("/reason"),
-                       .message = text("/message"),
-                       .observedGeneration = base::intAt(item, "/observedGeneration").value_or(0),
-                       .lastTransitionTime = text("/lastTransitionTime")});
-    }
-    return out;
-}
-
-base::Json toJson(const Conditions& conditions) {
-    auto out = base::Json::array();
-    for (const auto& condition : conditions) {
-        out.push_back({{"type", condition.type},
-                       {"status", condition.status},
-                       {"observedGeneration", condition.observedGeneration},
-                       {"lastTransitionTime", condition.lastTransitionTime},
-                       {"reason", condition.reason},
-                       {"message", condition.message}});
-    }
-    return out;
+void declareConditions(StatusFields& f, Conditions& conditions, ConditionBounds bounds,
+                       std::string_view about) {
+    constexpr StatusText kCheckedReason{
+        .most = 1024, .least = 1, .pattern = "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"};
+    f.list("conditions", conditions, {.most = bounds.most, .key = "type"}, about,
+           [&](Condition& one, StatusFields& item) {
+               item.require({"type", "status", "lastTransitionTime", "reason", "message"});
+               item.text("type", one.type, {316}, "Type of the condition.");
+               item.oneOf("status", one.status, {kTrue, kFalse, kUnknown}, "Status of the condition.");
+               item.number("observedGeneration", one.observedGeneration, kCount,
+                           "Generation of the spec that the condition is based on.");
+               item.text("lastTransitionTime", one.lastTransitionTime, kDateTime, "When `status` last changed.");
+               item.text("reason", one.reason, bounds.checksReason ? kCheckedReason : StatusText{1024},
+                         "Machine-readable reason, in one word.");
+               item.text("message", one.message, {32768}, "Human-readable explanation.");
+           });
 }
 
 }  // namespace api

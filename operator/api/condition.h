@@ -1,16 +1,12 @@
-// metav1.Condition and the rules for keeping a list of them.
-//
-//   api::setCondition(conditions, {.type = "Ready", .status = api::kTrue, .reason = "Ready"}, now);
-//
-// lastTransitionTime moves only when `status` does, so that an unchanged state writes nothing.
+// Kubernetes' metav1.Condition, and the rules for a list of conditions.
 #pragma once
 
 #include <cstdint>
 #include <string>
 #include <vector>
 
+#include "api/status/fields.h"
 #include "base/clock.h"
-#include "base/json_fwd.h"
 
 namespace api {
 
@@ -21,8 +17,8 @@ inline constexpr const char* kUnknown = "Unknown";
 struct Condition {
     std::string type;
     std::string status = kUnknown;
-    std::string reason;   // CamelCase, never empty: it is API
-    std::string message;  // for people, one line
+    std::string reason;   // one word in CamelCase, on which programs may depend
+    std::string message;  // one line for people
     int64_t observedGeneration = 0;
     std::string lastTransitionTime;
 
@@ -32,10 +28,24 @@ struct Condition {
 using Conditions = std::vector<Condition>;
 
 const Condition* findCondition(const Conditions& conditions, const std::string& type);
+// Adds or replaces a condition. `lastTransitionTime` changes only with `status`, so that an
+// unchanged state causes no write.
 void setCondition(Conditions& conditions, Condition condition, base::WallTime now);
 void removeCondition(Conditions& conditions, const std::string& type);
 
-Conditions parseConditions(const base::Json& array);
-base::Json toJson(const Conditions& conditions);
+struct ConditionBounds {
+    size_t most = 0;
+    bool checksReason = false;  // the schema requires the format of metav1.Condition's reason
+};
+
+// Declares the field `conditions` of a status.
+void declareConditions(StatusFields& f, Conditions& conditions, ConditionBounds bounds,
+                       std::string_view about);
+
+// The conditions in the status of any kind.
+struct StatusConditions {
+    Conditions conditions = {};
+    void declare(StatusFields& f) { declareConditions(f, conditions, {.most = SIZE_MAX}, ""); }
+};
 
 }  // namespace api

@@ -14,15 +14,12 @@
 #include "api/pod_fields.h"
 #include "api/pooler.h"
 #include "api/sharding.h"
+#include "api/status/words.h"
 
 namespace api {
 
-// When a commit is acknowledged. This is the choice between losing writes and refusing them.
-enum class Durability {
-    Synchronous,        // once a standby has the commit
-    PreferSynchronous,  // likewise, but only while a standby is available
-    Asynchronous        // once the primary has the commit
-};
+// What a commit waits for: a standby, a standby if one is available, or only the primary.
+SA_WORDS(Durability, Synchronous, PreferSynchronous, Asynchronous);
 
 inline constexpr const char* kDefaultLocale = "C.UTF-8";
 

@@ -164,8 +164,8 @@ void Description::rule(const std::string& message, const Cel& cel) {
     } else if (Json* field = fieldAt(cel.at)) {
         (*field)["x-kubernetes-validations"].push_back(std::move(rule));
     } else {
-        problem_.add(path_ + ": the rule «" + message + "» is about `" + cel.at +
-                     "`, which is described nowhere before it");
+        problem_.add(path_, "the rule «" + message + "» is about `" + cel.at +
+                                "`, which is described nowhere before it");
     }
 }
 

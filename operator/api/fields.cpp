@@ -2,11 +2,12 @@
 
 #include <algorithm>
 #include <cmath>
+#include <format>
 #include <numeric>
 
 #include "api/misplaced.h"
-#include "base/lower_case.h"
 #include "base/quantity.h"
+#include "base/text.h"
 
 namespace api {
 namespace {
@@ -80,17 +81,18 @@ constexpr size_t kLongestQuantity = 32;
 
 }  // namespace
 
-void Problem::add(const std::string& what, bool ofOneField) {
-    all.push_back(base::oneLine(what));  // names and values may hold anything
+void Problem::add(const std::string& path, const std::string& what, bool ofOneField) {
+    add({.path = path, .line = path + ": " + what}, ofOneField);
+}
+
+void Problem::add(FieldError error, bool ofOneField) {
+    error.line = base::oneLine(error.line);  // names and values may hold anything
+    all.push_back(std::move(error));
     sound = sound && !ofOneField;
 }
 
 std::string Problem::text() const {
-    std::string out;
-    for (const auto& one : all) {
-        out += (out.empty() ? "" : "\n") + one;
-    }
-    return out;
+    return base::join(all, "\n", &FieldError::line);
 }
 
 std::string didYouMean(const std::string& text, const std::vector<std::string>& candidates) {
@@ -150,11 +152,11 @@ void Fields::invalid(const std::string& path, const base::Json& value, const std
     if (problem_.trusting) {
         return;
     }
-    problem_.add(path + ": Invalid value: " + shown(value) + ": " + remedy);
-}
-
-std::string Fields::missing(const std::string& name) const {
-    return pathOf(name) + ": Required value: ";
+    // The value of a variable may be a secret, and a pipeline's log keeps these errors.
+    const auto field = path.substr(path.rfind('.') + 1);
+    const bool isVariable =
+        field == "env" || field.starts_with("env[") || (field == "value" && path.contains(".env["));
+    problem_.add(path, "Invalid value: " + (isVariable ? "" : shown(value) + ": ") + remedy);
 }
 
 const base::Json* Fields::find(const char* name) {
@@ -168,7 +170,9 @@ const base::Json* Fields::require(const char* name, const char* remedy) {
     if (description_ != nullptr) {
         description_->require(name);
     } else if (value == nullptr && !problem_.trusting) {
-        problem_.add(missing(name) + remedy);
+        problem_.add({.path = pathOf(name),
+                      .line = pathOf(name) + ": Required value: " + remedy,
+                      .isMissing = true});
     }
     return value;
 }
@@ -235,8 +239,7 @@ void Fields::integer(const char* name, std::optional<int64_t>& out, int64_t leas
     if (problem_.trusting) {
         least = std::min<int64_t>(least, 1);
         if (wide < static_cast<double>(least)) {
-            problem_.add(pathOf(name) + ": " + shown(*value) + " is less than " +
-                         std::to_string(least));
+            problem_.add(pathOf(name), shown(*value) + " is less than " + std::to_string(least));
             return;
         }
     } else if (wide < static_cast<double>(least) || wide > static_cast<double>(most)) {
@@ -301,7 +304,7 @@ bool Fields::isOneOf(const std::string& path, const base::Json& value,
         list += (list.empty() ? "\"" : ", \"") + one + "\"";
     }
     if (!problem_.trusting) {
-        problem_.add(path + ": Unsupported value: " + shown(value) + ": supported values: " + list);
+        problem_.add(path, "Unsupported value: " + shown(value) + ": supported values: " + list);
     }
     return false;
 }
@@ -409,7 +412,7 @@ void Fields::quantities(const char* name, std::map<std::string, std::string>& ou
     }
     std::string path = pathOf(name);
     if (!value->is_object() || value->size() > kMostQuantities) {
-        problem_.add(path + ": Invalid value: must be a map of at most 8 quantities");
+        problem_.add(path, "Invalid value: must be a map of at most 8 quantities");
         return;
     }
     for (const auto& [key, item] : value->items()) {
@@ -417,8 +420,12 @@ void Fields::quantities(const char* name, std::map<std::string, std::string>& ou
         bool fits = (item.is_string() || item.is_number_integer()) &&
                     text.size() <= kLongestQuantity && plainQuantity(text);
         if (!fits) {
-            problem_.add(path + "." + key + ": Invalid value: " + base::dumpJson(item) +
-                         ": must be a quantity, for example 100m or 64Mi");
+            const auto remedy = item.is_number()
+                                    ? std::format("write {}m, or put it in quotes",
+                                                  std::llround(item.get<double>() * 1000))
+                                    : "must be a quantity, for example 100m or 64Mi";
+            problem_.add(std::format("{}.{}", path, key),
+                         std::format("Invalid value: {}: {}", base::dumpJson(item), remedy));
         }
         out[key] = std::move(text);
     }
@@ -469,7 +476,7 @@ void Fields::object(const char* name, std::string_view about,
 void Fields::rule(bool holds, const std::string& message, const Cel& cel) {
     serverRule(message, cel);
     if (!holds && problem_.sound && description_ == nullptr) {
-        problem_.add(path_ + ": " + message, false);
+        problem_.add(path_, message, false);
     }
 }
 
@@ -482,8 +489,9 @@ void Fields::serverRule(const std::string& message, const Cel& cel) {
 void Fields::refuseTwice(const char* key, std::set<std::string>& seen) {
     std::string name = base::textAt(object_, std::string("/") + key);
     if (!name.empty() && !seen.insert(name).second) {
-        problem_.add(path_ + ": Duplicate value: {\"" + key + "\":\"" + name + "\"}: remove " +
-                     (std::string_view(key) == "name" ? "or rename " : "") + "one of them");
+        problem_.add(path_,
+                     std::string("Duplicate value: {\"") + key + "\":\"" + name + "\"}: remove " +
+                         (std::string_view(key) == "name" ? "or rename " : "") + "one of them");
     }
 }
 
@@ -494,8 +502,8 @@ void Fields::different(const char* name, const std::vector<std::string>& texts) 
     std::set<std::string> seen;
     for (size_t i = 0; i < texts.size(); ++i) {
         if (!seen.insert(texts[i]).second) {
-            problem_.add(pathOf(name) + "[" + std::to_string(i) + "]: Duplicate value: \"" +
-                         texts[i] + "\": remove one of them");
+            problem_.add(pathOf(name) + "[" + std::to_string(i) + "]",
+                         "Duplicate value: \"" + texts[i] + "\": remove one of them");
         }
     }
 }
@@ -509,13 +517,14 @@ void Fields::end() {
             auto place = whereItBelongs(pathOf(key));
             std::string meant = place.empty() ? didYouMean(key, known_) : "";
             // Misspelt: that is why the one that was meant is missing.
-            std::erase_if(problem_.all, [&](const std::string& one) {
-                return !meant.empty() && one.starts_with(missing(meant));
+            std::erase_if(problem_.all, [&](const FieldError& one) {
+                return one.isMissing && one.path == pathOf(meant);
             });
-            problem_.add("unknown field \"" + pathOf(key) + "\": " +
-                         (!place.empty()  ? place
-                          : meant.empty() ? "remove it"
-                                          : "did you mean \"" + meant + "\"?"));
+            problem_.add({.path = pathOf(key),
+                          .line = "unknown field \"" + pathOf(key) + "\": " +
+                                  (!place.empty()  ? place
+                                   : meant.empty() ? "remove it"
+                                                   : "did you mean \"" + meant + "\"?")});
         }
     }
 }

@@ -26,16 +26,24 @@
 
 namespace api {
 
+struct FieldError {
+    std::string path;  // such as "spec.web.port"
+    std::string line;  // the whole message, which names the field
+    bool isMissing = false;
+};
+
 struct Problem {
-    std::vector<std::string> all;  // one line for each problem
-    bool sound = true;             // each field is valid by itself
+    std::vector<FieldError> all;
+    bool sound = true;  // each field is valid by itself
     bool refuseUnknown = true;
     // True if the API server has already validated the object. Then only numbers that cannot work at
     // all are problems: those below 1, or below their minimum if that is lower.
     bool trusting = false;
 
     bool found() const { return !all.empty(); }
-    void add(const std::string& what, bool ofOneField = true);
+    // Adds the line "PATH: WHAT".
+    void add(const std::string& path, const std::string& what, bool ofOneField = true);
+    void add(FieldError error, bool ofOneField = true);
     // Returns all problems, one on each line.
     std::string text() const;
 };
@@ -171,8 +179,6 @@ class Fields {
     void walkItems(const char* name, Field list, size_t count,
                    const std::function<void(Fields&, size_t)>& read);
 
-    // Returns the beginning of the message for a missing required field.
-    std::string missing(const std::string& name) const;
     // Calls `each` with every item of a list and its path, if the list itself is valid.
     void items(const char* name, size_t maxItems,
                const std::function<void(const base::Json&, const std::string&)>& each);

@@ -1,9 +1,9 @@
-// Properties of the cluster that Kubernetes leaves to its installer. Thread safety: a plain value.
+// Properties of the cluster that Kubernetes leaves to its installer.
 #pragma once
 
 #include <string>
 
-#include "base/json_fwd.h"
+#include "api/status/app.h"
 
 namespace api {
 
@@ -17,8 +17,8 @@ struct Platform {
     bool operator==(const Platform&) const = default;
 };
 
-// `status.platform` has only what differs from the defaults.
-base::Json platformStatus(const Platform& platform);
-Platform platformOf(const base::Json& app);
+// Returns `status.platform`, which has only what differs from the defaults.
+PlatformStatus platformStatus(const Platform& platform);
+Platform platformOf(const AppStatus& status);
 
 }  // namespace api

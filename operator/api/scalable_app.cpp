@@ -75,8 +75,8 @@ void readHealth(Fields& web, Health& out) {
             from.serverRule(kPathRule,
                             {"self.matches('^/[A-Za-z0-9._~!&()*+,=:@%/?-]*$')", "path"});
             if (!validHealthPath(out.path)) {
-                from.problem().add(from.pathOf("path") + ": Invalid value: " +
-                                   base::dumpJson(out.path) + ": " + kPathRule);
+                from.problem().add(from.pathOf("path"),
+                                   "Invalid value: " + base::dumpJson(out.path) + ": " + kPathRule);
             }
             from.text(
                 "livenessPath", out.livenessPath, {1, 1024},
@@ -270,7 +270,8 @@ void readMetadata(const base::Json& object, Problem& problem, ScalableApp& out) 
     out.createdAt = base::textAt(object, "/metadata/creationTimestamp");
     out.generation = base::intAt(object, "/metadata/generation").value_or(0);
     if (!validAppName(out.name)) {
-        problem.add(std::string(kNameRule) + " (value: \"" + out.name + "\")");
+        problem.add({.path = "metadata.name",
+                     .line = std::string(kNameRule) + " (value: \"" + out.name + "\")"});
     }
 }
 
@@ -288,6 +289,13 @@ void readRoot(Fields& root, ScalableApp& out) {
                                     "size(self.metadata.name) + size(job.name) <= 47)"});
     root.serverRule(kLongZoneNames, {"!has(self.spec.zones) || self.spec.zones.all(zone, "
                                      "size(self.metadata.name) + size(zone.name) <= 58)"});
+}
+
+void setStatus(ScalableApp& app, AppStatus status) {
+    app.status = std::move(status);
+    if (app.database && app.database->pooler && app.status.pooler->keepsMode) {
+        defaultToTransactionMode(*app.database->pooler);
+    }
 }
 
 }  // namespace
@@ -362,6 +370,10 @@ void readSpec(Fields& spec, ScalableApp& out) {
 base::Result<ScalableApp> parseScalableApp(const base::Json& object, UnknownFields unknown) {
     Problem problem;
     problem.refuseUnknown = unknown == UnknownFields::Refuse;
+    return parseScalableApp(object, problem);
+}
+
+base::Result<ScalableApp> parseScalableApp(const base::Json& object, Problem& problem) {
     ScalableApp out;
     Fields root(object, "", problem);
     for (const auto& [field, expected] :
@@ -378,11 +390,8 @@ base::Result<ScalableApp> parseScalableApp(const base::Json& object, UnknownFiel
         return base::fail(problem.text());
     }
     out.rawSpec = std::make_shared<const base::Json>(object.at("spec"));
-    out.platform = platformOf(object);
-    out.conditions = parseConditions(base::arrayAt(object, "/status/conditions"));
-    if (const auto* status = base::at(object, "/status")) {
-        out.remember(*status);
-    }
+    setStatus(out, statusIn<AppStatus>(object));
+    out.platform = platformOf(out.status);
     return out;
 }
 
@@ -393,13 +402,10 @@ ScalableApp& ScalableApp::operator=(const ScalableApp& other) = default;
 ScalableApp& ScalableApp::operator=(ScalableApp&& other) noexcept = default;
 ScalableApp::~ScalableApp() = default;
 
-void ScalableApp::remember(const base::Json& status) {
-    lastStatus = status.is_object() ? status : base::Json::object();
-    lastStatus.erase("conditions");
-    remembered = parseRemembered(lastStatus);
-    if (database && database->pooler && base::boolAt(lastStatus, "/pooler/keepsMode") == true) {
-        defaultToTransactionMode(*database->pooler);
-    }
+void ScalableApp::remember(const base::Json& written) {
+    auto read = fromJson<AppStatus>(written);
+    read.conditions = std::move(status.conditions);
+    setStatus(*this, std::move(read));
 }
 
 base::Json describeScalableApp(Problem& problem) {

@@ -24,7 +24,7 @@
 #include "api/platform.h"
 #include "api/pod_fields.h"
 #include "api/queue.h"
-#include "api/remembered.h"
+#include "api/status/app.h"
 #include "api/tasks.h"
 #include "api/traffic.h"
 #include "api/uploads.h"
@@ -84,17 +84,6 @@ struct CommonMetadata {
     std::vector<NameValue> annotations;
 };
 
-// The steps of a release with `web.rollout: Recreate`, in their order (plan/recreate/README.md).
-enum class RecreateStep {
-    None,
-    Pulling,
-    FinishingJobs,
-    StoppingWorkers,
-    StoppingWeb,
-    Migrating,
-    Starting
-};
-
 enum class Management { Manage, Observe };
 enum class DeletionPolicy { Retain, Delete };
 
@@ -151,8 +140,7 @@ struct ScalableApp {
     }
 
     bool routesToWorkers() const {
-        return std::any_of(workers.begin(), workers.end(),
-                           [](const Worker& worker) { return worker.hasRoute(); });
+        return std::ranges::any_of(workers, [](const Worker& worker) { return worker.hasRoute(); });
     }
 
     // Whether the application has HAProxy pods in front of the web tier.
@@ -172,8 +160,8 @@ struct ScalableApp {
         const ScalableApp* bound = nullptr;
         bool unrecorded = false;   // pods exist, but their settings are unknown
         bool staysAtZero = false;  // no web pod may start before the migration has ended
-        RecreateStep recreateStep = RecreateStep::None;  // stays set after the hold has ended
-        bool awaitsStop = false;  // nothing of the spec's release may run yet
+        std::optional<RecreateStep> recreateStep;  // stays set after the hold has ended
+        bool awaitsStop = false;                   // nothing of the spec's release may run yet
     };
     Hold hold;
 
@@ -185,15 +173,11 @@ struct ScalableApp {
     // Returns the application with only the data tiers that its programs are bound to.
     const ScalableApp& bound() const { return hold.bound != nullptr ? *hold.bound : *this; }
 
-    // The conditions of the last written status, from which transition times continue.
-    Conditions conditions;
-    // The other parts of that status that a plan needs.
-    Remembered remembered;
-    // That status as JSON, for the plugin to show. The planner does not read it.
-    base::Json lastStatus = base::Json::object();
+    // The status as it was last written.
+    AppStatus status;
 
-    // Sets `remembered` and `lastStatus`, and leaves `conditions` as they are.
-    void remember(const base::Json& status);
+    // Sets `status` except for its conditions, and the defaults that depend on the status.
+    void remember(const base::Json& written);
 };
 
 enum class UnknownFields { Refuse, Ignore };
@@ -201,6 +185,8 @@ enum class UnknownFields { Refuse, Ignore };
 // Parses a whole resource. An error has one line for each problem: "<path>: <what is wrong>: <remedy>".
 base::Result<ScalableApp> parseScalableApp(const base::Json& object,
                                            UnknownFields unknown = UnknownFields::Refuse);
+// Also adds each error to `problem`, with the path of its field.
+base::Result<ScalableApp> parseScalableApp(const base::Json& object, Problem& problem);
 
 // Declares the fields of the spec.
 void readSpec(Fields& spec, ScalableApp& out);

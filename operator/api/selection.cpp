@@ -54,7 +54,7 @@ void checkTraits(const std::deque<Field>& fields, Problem& problem) {
     for (const auto& [path, traits, byDefault, isWritable] : fields) {
         const auto require = [&](bool holds, const char* remedy) {
             if (!holds) {
-                problem.add(std::format("spec.{}: {} (api/traits.h)", path, remedy));
+                problem.add("spec." + path, std::format("{} (api/traits.h)", remedy));
             }
         };
         require(traits.effect != Effect::Inherited, "declare its effects, as in `from[kRelease]`");
@@ -67,10 +67,10 @@ void checkTraits(const std::deque<Field>& fields, Problem& problem) {
     const auto count =
         std::ranges::count_if(fields, [](const Field& field) { return field.traits.frozen; });
     if (count != kFrozenFields) {
-        problem.add(std::format(
-            "{} fields are frozen instead of {}: a new member of a frozen field needs traits of "
-            "its own, such as `kLikeParent` (api/traits.h)",
-            count, kFrozenFields));
+        problem.add("spec", std::format("{} fields are frozen instead of {}: a new member of a "
+                                        "frozen field needs traits of "
+                                        "its own, such as `kLikeParent` (api/traits.h)",
+                                        count, kFrozenFields));
     }
 }
 

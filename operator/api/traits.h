@@ -47,7 +47,7 @@ struct Traits {
 };
 
 inline constexpr Traits kImmediate{.effect = Effect::Immediate};
-inline constexpr Traits kCount{.effect = Effect::Count};
+inline constexpr Traits kPodCount{.effect = Effect::Count};
 inline constexpr Traits kHeld{.effect = Effect::Held};
 inline constexpr Traits kRelease{.effect = Effect::Release};
 inline constexpr Traits kProgram{.effect = Effect::Program};

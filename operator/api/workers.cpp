@@ -41,13 +41,13 @@ void readScaling(Fields& worker, WorkerScaling& out) {
 }
 
 bool has(const std::optional<Queue>& queue, const std::string& name) {
-    return queue && std::any_of(queue->queues.begin(), queue->queues.end(),
-                                [&](const MessageQueue& one) { return one.name == name; });
+    return queue && std::ranges::any_of(queue->queues,
+                                        [&](const MessageQueue& one) { return one.name == name; });
 }
 
 void readCount(Fields& item, Worker& out) {
-    item[kCount].integer("replicas", out.replicas, 0, 1000,
-                         "A fixed number of pods. Defaults to 1 for a worker without `queue`.");
+    item[kPodCount].integer("replicas", out.replicas, 0, 1000,
+                            "A fixed number of pods. Defaults to 1 for a worker without `queue`.");
     item[kProgram].boolean(
         "singleton", out.singleton,
         "Runs at most one pod at any time, for a scheduler such as Celery beat. The old "
@@ -57,7 +57,7 @@ void readCount(Fields& item, Worker& out) {
     }
     // Stored records have all of `scaling` or none of it, and the same holds for `health`.
     if (!item.writes() || out.scaling != out.defaultScaling()) {
-        readScaling(item[kCount], out.scaling);
+        readScaling(item[kPodCount], out.scaling);
     }
     bool scales = item.find("scaling") != nullptr;
     item.rule(

@@ -1,9 +1,8 @@
 #include "base/clock.h"
 
 #include <algorithm>
-#include <array>
-#include <cstdint>
-#include <ctime>
+#include <format>
+#include <optional>
 
 namespace base {
 namespace {
@@ -14,84 +13,30 @@ class SystemClock final : public Clock {
     WallTime wall() const override { return std::chrono::system_clock::now(); }
 };
 
-struct Parts {
-    std::string seconds;  // up to the second
-    std::chrono::nanoseconds rest{0};
-};
-
-Parts partsOf(WallTime time) {
-    const auto second = std::chrono::floor<std::chrono::seconds>(time);
-    const std::time_t t = std::chrono::system_clock::to_time_t(second);
-    std::tm parts{};
-    gmtime_r(&t, &parts);
-    std::array<char, 40> text{};
-    const size_t n = std::strftime(text.data(), text.size(), "%Y-%m-%dT%H:%M:%S", &parts);
-    return {{text.data(), n}, time - second};
+// Whether the text starts with `form`, in which 0 stands for any digit.
+bool startsWithForm(std::string_view text, std::string_view form) {
+    return std::ranges::equal(text.substr(0, form.size()), form, [](char c, char wanted) {
+        return wanted == '0' ? c >= '0' && c <= '9' : c == wanted;
+    });
 }
 
-std::string padded(long long value, size_t width) {
-    const std::string digits = std::to_string(value);
-    return std::string(width - std::min(width, digits.size()), '0') + digits;
+// Returns the number at `at`, where startsWithForm() has found two digits.
+int twoDigits(std::string_view text, size_t at) {
+    return (text[at] - '0') * 10 + (text[at + 1] - '0');
 }
 
-// Takes a text apart from the left; the first thing that is not as wanted is remembered.
-class TimeReader {
-  public:
-    explicit TimeReader(std::string_view text) : rest_(text) {}
-
-    // Exactly so many digits.
-    int number(size_t digits) {
-        int value = 0;
-        good_ = good_ && rest_.size() >= digits;
-        for (size_t i = 0; good_ && i < digits; ++i) {
-            good_ = isDigit(rest_[i]);
-            value = value * 10 + (rest_[i] - '0');
-        }
-        rest_.remove_prefix(good_ ? digits : 0);
-        return good_ ? value : 0;
+// Parses "Z", "+02:00" or "-02:00".
+std::optional<std::chrono::minutes> parseUtcOffset(std::string_view text) {
+    if (text == "Z") {
+        return std::chrono::minutes(0);
     }
-    void sign(char wanted) { good_ = take(wanted) && good_; }
-    bool take(char wanted) {
-        const bool there = good_ && rest_.starts_with(wanted);
-        rest_.remove_prefix(there ? 1 : 0);
-        return there;
+    if (text.size() != 6 || !(startsWithForm(text, "+00:00") || startsWithForm(text, "-00:00")) ||
+        twoDigits(text, 1) >= 24 || twoDigits(text, 4) >= 60) {
+        return std::nullopt;
     }
-    // ".123456789", or nothing.
-    std::chrono::nanoseconds fraction() {
-        if (!take('.')) {
-            return {};
-        }
-        int64_t nanos = 0;
-        int64_t scale = 100'000'000;
-        good_ = !rest_.empty() && isDigit(rest_.front());
-        for (; !rest_.empty() && isDigit(rest_.front()); scale /= 10) {
-            nanos += (rest_.front() - '0') * scale;
-            rest_.remove_prefix(1);
-        }
-        return std::chrono::nanoseconds(nanos);
-    }
-    // "Z", "+02:00" or "-02:00".
-    std::chrono::minutes offset() {
-        if (take('Z')) {
-            return {};
-        }
-        const bool west = take('-');
-        good_ = west || take('+');
-        const int hours = number(2);
-        sign(':');
-        const int minutes = number(2);
-        require(hours < 24 && minutes < 60);
-        return (west ? -1 : 1) * (std::chrono::hours(hours) + std::chrono::minutes(minutes));
-    }
-    void require(bool condition) { good_ = good_ && condition; }
-    bool done() const { return good_ && rest_.empty(); }
-
-  private:
-    static bool isDigit(char c) { return c >= '0' && c <= '9'; }
-
-    std::string_view rest_;
-    bool good_ = true;
-};
+    const std::chrono::minutes offset(twoDigits(text, 1) * 60 + twoDigits(text, 4));
+    return text.front() == '-' ? -offset : offset;
+}
 
 }  // namespace
 
@@ -101,38 +46,40 @@ const Clock& systemClock() {
 }
 
 std::string formatTime(WallTime time) {
-    return partsOf(time).seconds + "Z";
+    return std::format("{:%FT%TZ}", std::chrono::floor<std::chrono::seconds>(time));
 }
 
 std::string formatMicroTime(WallTime time) {
-    const Parts parts = partsOf(time);
-    constexpr long long kNanosInMicro = 1000;
-    return parts.seconds + "." + padded(parts.rest.count() / kNanosInMicro, 6) + "Z";
+    return std::format("{:%FT%TZ}", std::chrono::floor<std::chrono::microseconds>(time));
 }
 
+// std::chrono::parse and absl::ParseTime take over ten times as long, and this is a hot path.
 bool parseTime(std::string_view text, WallTime& time) {
     namespace ch = std::chrono;
-    TimeReader reader(text);
-    const ch::year year(reader.number(4));
-    reader.sign('-');
-    const ch::month month(static_cast<unsigned>(reader.number(2)));
-    reader.sign('-');
-    const ch::day day(static_cast<unsigned>(reader.number(2)));
-    reader.sign('T');
-    const int hour = reader.number(2);
-    reader.sign(':');
-    const int minute = reader.number(2);
-    reader.sign(':');
-    const int second = reader.number(2);
-    const auto fraction = reader.fraction();
-    const auto offset = reader.offset();
-    const ch::year_month_day date(year, month, day);
-    reader.require(date.ok() && hour < 24 && minute < 60 && second < 60);
-    if (!reader.done()) {
+    constexpr std::string_view kForm = "0000-00-00T00:00:00";
+    if (!startsWithForm(text, kForm)) {
+        return false;
+    }
+    const auto date = ch::year(twoDigits(text, 0) * 100 + twoDigits(text, 2)) / twoDigits(text, 5) /
+                      twoDigits(text, 8);
+    const int hour = twoDigits(text, 11);
+    const int minute = twoDigits(text, 14);
+    const int second = twoDigits(text, 17);
+    text.remove_prefix(kForm.size());
+    ch::nanoseconds fraction{0};
+    if (startsWithForm(text, ".0")) {
+        text.remove_prefix(1);
+        for (ch::nanoseconds unit = ch::milliseconds(100); startsWithForm(text, "0"); unit /= 10) {
+            fraction += (text.front() - '0') * unit;
+            text.remove_prefix(1);
+        }
+    }
+    const auto offset = parseUtcOffset(text);
+    if (!offset || !date.ok() || hour >= 24 || minute >= 60 || second >= 60) {
         return false;
     }
     const ch::sys_seconds whole =
-        ch::sys_days(date) + ch::hours(hour) + ch::minutes(minute) + ch::seconds(second) - offset;
+        ch::sys_days(date) + ch::hours(hour) + ch::minutes(minute) + ch::seconds(second) - *offset;
     // 64 bits of nanoseconds hold little more.
     constexpr auto kFirst = ch::sys_days(ch::year(1678) / 1 / 1);
     constexpr auto kEnd = ch::sys_days(ch::year(2262) / 1 / 1);

@@ -2,11 +2,10 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
-#include <charconv>
 #include <sstream>
 #include <vector>
 
+#include "base/decimal.h"
 #include "base/text.h"
 
 namespace base {
@@ -43,28 +42,14 @@ constexpr std::array<Macro, 7> kMacros{
     Macro{"@weekly", "0 0 * * 0"}, Macro{"@daily", "0 0 * * *"},    Macro{"@midnight", "0 0 * * *"},
     Macro{"@hourly", "0 * * * *"}};
 
-std::string upper(std::string text) {
-    std::ranges::transform(text, text.begin(),
-                           [](unsigned char c) { return static_cast<char>(std::toupper(c)); });
-    return text;
-}
-
-std::optional<unsigned> number(const std::string& text) {
-    unsigned value = 0;
-    auto end = text.data() + text.size();
-    auto read = std::from_chars(text.data(), end, value);
-    bool digits = !text.empty() && read.ec == std::errc() && read.ptr == end;
-    return digits ? std::optional(value) : std::nullopt;
-}
-
 std::optional<unsigned> valueOf(const std::string& text, const Field& field) {
-    auto word = upper(text);
+    auto word = upperCase(text);
     for (unsigned i = 0; i < field.wordCount; ++i) {
         if (word == field.words[i]) {
             return field.least + i;
         }
     }
-    return number(text);
+    return wholeNumber<unsigned>(text);
 }
 
 struct Parsed {
@@ -81,7 +66,7 @@ Result<Parsed> item(const std::string& text, const Field& field) {
     auto range = text.substr(0, slash);
     unsigned step = 1;
     if (slash != std::string::npos) {
-        auto read = number(text.substr(slash + 1));
+        auto read = wholeNumber<unsigned>(text.substr(slash + 1));
         if (!read || *read == 0) {
             return bad("has no step: give a number from 1 after the /");
         }
@@ -114,20 +99,15 @@ Result<Parsed> item(const std::string& text, const Field& field) {
 
 Result<Parsed> parseField(const std::string& text, const Field& field) {
     Parsed out;
-    std::string rest = text;
-    while (true) {
-        auto comma = rest.find(',');
-        auto one = item(rest.substr(0, comma), field);
+    for (const auto& part : split(text, ",")) {
+        auto one = item(part, field);
         if (!one) {
-            return failWith(one.error());
+            return one;
         }
         out.bits |= one->bits;
         out.any = out.any || one->any;
-        if (comma == std::string::npos) {
-            return out;
-        }
-        rest = rest.substr(comma + 1);
     }
+    return out;
 }
 
 std::string expanded(const std::string& line) {
@@ -186,7 +166,7 @@ Result<Cron> Cron::parse(const std::string& line) {
     for (size_t i = 0; i < kFields.size(); ++i) {
         auto one = parseField(words[i], kFields[i]);
         if (!one) {
-            return failWith(one.error());
+            return std::unexpected(one.error());
         }
         parsed[i] = *one;
     }

@@ -1,8 +1,7 @@
 #include "base/digest.h"
 
-#include <array>
 #include <cstdint>
-#include <cstdio>
+#include <format>
 
 namespace base {
 
@@ -12,9 +11,7 @@ std::string shortDigest(std::string_view text) {
     for (const char c : text) {
         hash = (hash ^ static_cast<unsigned char>(c)) * 16777619U;
     }
-    std::array<char, 9> hex{};
-    std::snprintf(hex.data(), hex.size(), "%08x", hash);
-    return hex.data();
+    return std::format("{:08x}", hash);
 }
 
 }  // namespace base

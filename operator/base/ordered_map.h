@@ -38,11 +38,11 @@ struct OrderedMap : std::vector<std::pair<Key, T>> {
 
     template <std::convertible_to<std::string_view> K>
     iterator find(const K& key) {
-        return std::find_if(this->begin(), this->end(), Named{key});
+        return std::ranges::find_if(*this, Named{key});
     }
     template <std::convertible_to<std::string_view> K>
     const_iterator find(const K& key) const {
-        return std::find_if(this->begin(), this->end(), Named{key});
+        return std::ranges::find_if(*this, Named{key});
     }
     template <std::convertible_to<std::string_view> K>
     size_type count(const K& key) const {

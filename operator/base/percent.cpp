@@ -1,11 +1,11 @@
 #include "base/percent.h"
 
 #include <charconv>
+#include <format>
 
 namespace base {
 
 std::string percentEncode(std::string_view text) {
-    constexpr std::string_view kHex = "0123456789ABCDEF";
     std::string out;
     for (char c : text) {
         const auto byte = static_cast<unsigned char>(c);
@@ -15,7 +15,7 @@ std::string percentEncode(std::string_view text) {
         if (plain) {
             out += c;
         } else {
-            out += {'%', kHex[byte >> 4U], kHex[byte & 15U]};
+            out += std::format("%{:02X}", byte);
         }
     }
     return out;

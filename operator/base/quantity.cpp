@@ -2,10 +2,11 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <cstdint>
 #include <limits>
 #include <optional>
+
+#include "base/decimal.h"
 
 namespace base {
 namespace {
@@ -35,12 +36,7 @@ std::optional<int> exponentOf(std::string_view text) {
             return std::nullopt;
         }
     }
-    int value = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-    if (error != std::errc() || end != text.data() + text.size()) {
-        return std::nullopt;
-    }
-    return value;
+    return wholeNumber<int>(text);
 }
 
 std::optional<Suffix> suffixOf(std::string_view text) {
@@ -153,7 +149,7 @@ std::string printDecimal(__int128 nanos, Quantity::Form form) {
     return print(nanos) + std::string(kDecimal[step]);
 }
 
-Failure<Error> noQuantity(std::string_view text) {
+std::unexpected<Error> noQuantity(std::string_view text) {
     constexpr size_t kShown = 40;
     return fail("\"" + std::string(text.substr(0, kShown)) +
                 "\" is no quantity: want for example 500m, 1.5, 64Mi or 12e6");

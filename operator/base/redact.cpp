@@ -4,7 +4,7 @@
 #include <array>
 #include <utility>
 
-#include "base/lower_case.h"
+#include "base/text.h"
 
 namespace base {
 namespace {

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "base/text.h"
 #include "cli/common/command.h"
 
 namespace cli {
@@ -22,14 +23,6 @@ std::vector<std::string> flagsOf(const CLI::App& app) {
     return out;
 }
 
-std::string joined(const std::vector<std::string>& words) {
-    std::string out;
-    for (const auto& word : words) {
-        out += (out.empty() ? "" : " ") + word;
-    }
-    return out;
-}
-
 std::vector<const CLI::App*> commandsOf(const CLI::App& app) {
     return app.get_subcommands([](const CLI::App*) { return true; });
 }
@@ -40,7 +33,7 @@ std::string namesOf(const std::vector<const CLI::App*>& commands) {
     for (const auto* command : commands) {
         names.push_back(command->get_name());
     }
-    return joined(names);
+    return base::join(names, " ");
 }
 
 // "a b c" for an option whose type name is "a|b|c"; empty for any other.
@@ -64,8 +57,8 @@ std::string casesOf(const CLI::App& app, const std::string& path) {
         }
         std::erase(words, "");
         const auto own = path + "/" + command->get_name();
-        out += "            " + own + ") verb=" + own + " words=\"" + joined(words) + "\" ;;\n" +
-               casesOf(*command, own);
+        out += "            " + own + ") verb=" + own + " words=\"" + base::join(words, " ") +
+               "\" ;;\n" + casesOf(*command, own);
     }
     return out;
 }
@@ -93,7 +86,7 @@ std::string bashFunction(const CLI::App& app) {
     return "_kubectl_scalableapp() {\n"
            "    local current=${COMP_WORDS[COMP_CWORD]} previous=${COMP_WORDS[COMP_CWORD-1]}\n"
            "    local words=\"" +
-           namesOf(commands) + " " + joined(flagsOf(app)) +
+           namesOf(commands) + " " + base::join(flagsOf(app), " ") +
            "\" word verb=\n"
            "    for word in \"${COMP_WORDS[@]:1:COMP_CWORD-1}\"; do\n"
            "        case $verb/$word in\n" +

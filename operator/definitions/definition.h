@@ -1,5 +1,5 @@
 // Builds a CustomResourceDefinition from two halves: the schema of the spec, which the operator's
-// code describes (api::describe), and a YAML part with the names, the columns and the status.
+// code describes (api::describe), and a YAML part with the names and the columns.
 #pragma once
 
 #include "base/json.h"

@@ -8,6 +8,8 @@
 #include "api/chaos_schedule.h"
 #include "api/fields.h"
 #include "api/scalable_app.h"
+#include "chaos/model/experiment_status.h"
+#include "chaos/model/schedule_status.h"
 #include "cli/common/yaml.h"
 #include "definitions/definition.h"
 #include "definitions/slim.h"
@@ -19,14 +21,18 @@ struct KindSource {
     const char* name;
     const char* file;
     base::Json (*describe)(api::Problem&);
+    base::Json (*describeStatus)();
     bool nearSizeLimit = false;
 };
 
 constexpr auto kKindSources = std::to_array<KindSource>(
-    {{"ScalableApp", "scalableapps.yaml", api::describeScalableApp, true},
-     {"ChaosExperiment", "chaosexperiments.yaml", api::describeChaosExperiment},
-     {"ChaosSchedule", "chaosschedules.yaml", api::describeChaosSchedule},
-     {"ChaosRun", "chaosruns.yaml", api::describeChaosRun}});
+    {{"ScalableApp", "scalableapps.yaml", api::describeScalableApp, api::schemaOf<api::AppStatus>,
+      true},
+     {"ChaosExperiment", "chaosexperiments.yaml", api::describeChaosExperiment,
+      api::schemaOf<chaos::ExperimentStatus>},
+     {"ChaosSchedule", "chaosschedules.yaml", api::describeChaosSchedule,
+      api::schemaOf<chaos::ScheduleStatus>},
+     {"ChaosRun", "chaosruns.yaml", api::describeChaosRun, api::schemaOf<chaos::run::Status>}});
 
 }  // namespace
 
@@ -54,6 +60,7 @@ base::Result<std::vector<Kind>> loadKinds(const std::filesystem::path& tree) {
         kind.file = source.file;
         kind.described = source.describe(problem);
         kind.full = definitionOf(part, kind.described);
+        kind.full[base::Json::json_pointer(kStatusSchema)].update(source.describeStatus());
         kind.shipped = source.nearSizeLimit ? slimmed(kind.full) : kind.full;
     }
     if (problem.found()) {

@@ -10,6 +10,10 @@
 
 namespace definitions {
 
+// The JSON pointer to the schema of the status in a CRD.
+inline constexpr const char* kStatusSchema =
+    "/spec/versions/0/schema/openAPIV3Schema/properties/status";
+
 struct Kind {
     std::string name;
     std::string file;      // the file name, both in operator/definitions and in crds/

@@ -17,8 +17,6 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr const char* kStatusSchema = "/spec/versions/0/schema/openAPIV3Schema/properties/status";
-
 // What the tree should have, by path.
 base::Result<std::vector<std::pair<fs::path, std::string>>> filesOf(const fs::path& tree) {
     std::vector<std::pair<fs::path, std::string>> out;
@@ -29,7 +27,7 @@ base::Result<std::vector<std::pair<fs::path, std::string>>> filesOf(const fs::pa
         return base::fail(kinds.error().message);
     }
     for (const auto& kind : *kinds) {
-        if (const auto* status = base::at(kind.full, kStatusSchema)) {
+        if (const auto* status = base::at(kind.full, definitions::kStatusSchema)) {
             statuses.emplace_back(kind.name, *status);
         }
         schemas.emplace_back(kind.name, kind.described);

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <map>
 
-#include "base/lower_case.h"
+#include "base/text.h"
 
 namespace definitions {
 namespace {

@@ -425,7 +425,7 @@ sections:
       ChaosAborted: "A chaos run ended early."
       ChaosLeftBehind: "A fault could not be [reverted](chaos-reference.md#automatic-revert), and needs manual repair."
   - title: Chaos verdicts
-    text: "`status.reason` of a ChaosRun explains its [verdict](chaos.md#verdicts), and `status.reasons` has the measured values."
+    text: "`status.reason` of a ChaosRun explains its [verdict](chaos.md#verdicts), and `status.reasons` has the measured values. `status.grades` marks each of them as `Holds`, `Narrowly`, `Broken` or `Unknown`."
     remedies: false
     reasons:
       AllHold: "Every expectation was met."

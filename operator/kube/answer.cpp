@@ -85,18 +85,18 @@ ApiResult<HttpResponse> collectAnswer(AnswerSource& source, std::chrono::millise
             response.body += bytes;
         }
         if (response.body.size() > maxBody) {
-            return base::failWith(
+            return std::unexpected(
                 noAnswer(ErrorKind::Malformed,
                          "an answer over " + std::to_string(maxBody) + " bytes: list in pages"));
         }
     }
     if (!regularEnd(source, wake)) {
-        return base::failWith(ending(source, wake, timeout));
+        return std::unexpected(ending(source, wake, timeout));
     }
     if (source.head()->gzip) {
         auto unpacked = gunzip(response.body, maxBody);
         if (!unpacked) {
-            return base::failWith(noAnswer(ErrorKind::Malformed, unpacked.error().message));
+            return std::unexpected(noAnswer(ErrorKind::Malformed, unpacked.error().message));
         }
         response.body = std::move(unpacked).value();
     }
@@ -117,7 +117,7 @@ ApiResult<void> readLines(AnswerSource& source, std::chrono::milliseconds timeou
             logWarnings(source.head()->warnings);
         }
         if (source.head()->status != 200) {
-            return base::failWith(failedWatch(source, std::move(bytes), timeout, stop));
+            return std::unexpected(failedWatch(source, std::move(bytes), timeout, stop));
         }
         const bool good = splitter.feed(bytes, [&](std::string_view line) {
             if (!stop.stop_requested()) {
@@ -125,17 +125,17 @@ ApiResult<void> readLines(AnswerSource& source, std::chrono::milliseconds timeou
             }
         });
         if (!good) {
-            return base::failWith(noAnswer(ErrorKind::Malformed, "a watch line over 16 MiB"));
+            return std::unexpected(noAnswer(ErrorKind::Malformed, "a watch line over 16 MiB"));
         }
     }
     if (!regularEnd(source, wake)) {
-        return base::failWith(ending(source, wake, timeout));
+        return std::unexpected(ending(source, wake, timeout));
     }
     if (source.head()->status != 200) {
-        return base::failWith(failedWatch(source, "", timeout, stop));
+        return std::unexpected(failedWatch(source, "", timeout, stop));
     }
     if (splitter.unfinished()) {
-        return base::failWith(
+        return std::unexpected(
             noAnswer(ErrorKind::Malformed, "the watch ended in the middle of a line"));
     }
     return {};

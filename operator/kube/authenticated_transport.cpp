@@ -46,15 +46,15 @@ ApiResult<HttpResponse> AuthenticatedTransport::send(const HttpRequest& request,
     for (bool last = false;; last = true) {
         auto who = sender(request, stop);
         if (!who) {
-            return base::failWith(std::move(who).error());
+            return std::unexpected(std::move(who).error());
         }
         auto headers = headersOf(request, who->token);
         if (!headers) {
-            return base::failWith(std::move(headers).error());
+            return std::unexpected(std::move(headers).error());
         }
         auto answer = sendOnce(request, *headers, stop);
         if (!answer) {
-            return base::failWith(explain(std::move(answer).error()));
+            return std::unexpected(explain(std::move(answer).error()));
         }
         if (last || answer->status != 401 || !changedSince(*who, request, stop)) {
             return answer;
@@ -67,24 +67,24 @@ ApiResult<void> AuthenticatedTransport::stream(const HttpRequest& request,
     followRotation();
     auto who = sender(request, stop);
     if (!who) {
-        return base::failWith(std::move(who).error());
+        return std::unexpected(std::move(who).error());
     }
     auto headers = headersOf(request, who->token);
     if (!headers) {
-        return base::failWith(std::move(headers).error());
+        return std::unexpected(std::move(headers).error());
     }
     auto end = streamOnce(request, *headers, onLine, stop);
     if (!end && end.error().httpStatus == 401) {
         static_cast<void>(changedSince(*who, request, stop));
     }
-    return end ? end : base::failWith(explain(end.error()));
+    return end ? end : std::unexpected(explain(end.error()));
 }
 
 ApiResult<AuthenticatedTransport::Sender> AuthenticatedTransport::sender(
     const HttpRequest& request, const std::stop_token& stop) {
     auto token = credentials_->bearer(stop, request.timeout);
     if (!token) {
-        return base::failWith(
+        return std::unexpected(
             noAnswer(stop.stop_requested() ? ErrorKind::Cancelled : ErrorKind::Unreachable,
                      token.error().message));
     }
@@ -124,7 +124,7 @@ ApiResult<AuthenticatedTransport::Headers> AuthenticatedTransport::headersOf(
     }
     for (const auto& [name, value] : out) {
         if (breaksALine(value)) {
-            return base::failWith(
+            return std::unexpected(
                 noAnswer(ErrorKind::Malformed, "header " + name + " would hold a line break"));
         }
     }

@@ -209,17 +209,17 @@ class Dialer {
         const std::string& first = route_.proxy.empty() ? route_.server : route_.proxy;
         auto connection = Connection::open(hostOf(first), portOf(first), limits);
         if (!connection) {
-            return base::failWith(route_.proxy.empty() ? connection.error()
-                                                       : ofProxy(connection.error()));
+            return std::unexpected(route_.proxy.empty() ? connection.error()
+                                                        : ofProxy(connection.error()));
         }
         if (auto passed = passProxy(**connection, limits); !passed) {
-            return base::failWith(passed.error());
+            return std::unexpected(passed.error());
         }
         if (!route_.secure()) {
             return connection;
         }
         if (auto secured = (*connection)->secure(*tls_, limits); !secured) {
-            return base::failWith(secured.error());
+            return std::unexpected(secured.error());
         }
         return connection;
     }
@@ -235,11 +235,11 @@ class Dialer {
     ApiResult<void> passProxy(Connection& connection, const Limits& limits) const {
         if (isSocksProxy(route_.proxy)) {
             auto tunnel = openSocksTunnel(connection, route_.proxy, route_.server, limits);
-            return tunnel ? tunnel : base::failWith(ofProxy(tunnel.error()));
+            return tunnel ? tunnel : std::unexpected(ofProxy(tunnel.error()));
         }
         if (proxyTls_) {
             if (auto secured = connection.secure(*proxyTls_, limits); !secured) {
-                return base::failWith(ofProxy(secured.error()));
+                return std::unexpected(ofProxy(secured.error()));
             }
         }
         return route_.proxy.empty() || !route_.secure() ? ApiResult<void>()
@@ -268,13 +268,13 @@ class Dialer {
         if (error) {
             auto why = errorOf(connection, error);
             why.message = "proxy: " + why.message;
-            return base::failWith(why);
+            return std::unexpected(why);
         }
         constexpr unsigned kOk = 200;
         if (parser.get().result_int() != kOk) {
-            return base::failWith(noAnswer(ErrorKind::Unreachable,
-                                           "the proxy refuses the tunnel to " + target + ": " +
-                                               std::to_string(parser.get().result_int())));
+            return std::unexpected(noAnswer(ErrorKind::Unreachable,
+                                            "the proxy refuses the tunnel to " + target + ": " +
+                                                std::to_string(parser.get().result_int())));
         }
         return {};
     }

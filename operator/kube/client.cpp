@@ -98,11 +98,11 @@ ApiResult<ObjectList> parseList(const std::string& body, const ResourceType& typ
         return value == "null" || scanArray(value, item);
     });
     if (!good || !sawItems) {
-        return base::failWith(bad.value_or(malformed("no list of " + type.plural)));
+        return std::unexpected(bad.value_or(malformed("no list of " + type.plural)));
     }
     if (!out.resourceVersion.empty() && !isVersion(out.resourceVersion)) {
-        return base::failWith(malformed("a list of " + type.plural + " at \"" +
-                                        out.resourceVersion + "\", which is no resourceVersion"));
+        return std::unexpected(malformed("a list of " + type.plural + " at \"" +
+                                         out.resourceVersion + "\", which is no resourceVersion"));
     }
     return out;
 }
@@ -162,14 +162,14 @@ struct Client::Impl {
     ApiResult<HttpResponse> once(const Call& call, bool retry, const std::stop_token& stop) {
         const auto asked = std::chrono::steady_clock::now();
         if (forbidden(call)) {
-            return base::failWith(notLeader(call));
+            return std::unexpected(notLeader(call));
         }
         if (stop.stop_requested() || !enter(stop)) {
-            return base::failWith(cancelled());
+            return std::unexpected(cancelled());
         }
         if (forbidden(call)) {
             leave();
-            return base::failWith(notLeader(call));
+            return std::unexpected(notLeader(call));
         }
         const auto started = std::chrono::steady_clock::now();
         auto answer = transport->send(call.request, stop);
@@ -185,7 +185,7 @@ struct Client::Impl {
         }
         logWarnings(answer->warnings);
         if (answer->status < 200 || answer->status > 299) {
-            return base::failWith(
+            return std::unexpected(
                 errorFromStatus(answer->status, answer->body, answer->retryAfter));
         }
         return answer;
@@ -226,7 +226,7 @@ struct Client::Impl {
                 return answer;
             }
             if (!sleep(*answer.error().retryAfter, stop)) {
-                return base::failWith(cancelled());
+                return std::unexpected(cancelled());
             }
         }
     }
@@ -234,7 +234,7 @@ struct Client::Impl {
     ApiResult<ObjectPtr> object(const Call& call, const std::stop_token& stop) {
         auto answer = this->call(call, stop);
         if (!answer) {
-            return base::failWith(std::move(answer).error());
+            return std::unexpected(std::move(answer).error());
         }
         return Object::parse(answer->body, call.type->apiVersion(), call.type->kind);
     }
@@ -264,7 +264,7 @@ struct Client::Impl {
                                  const std::stop_token& stop) {
         const ObjectKey key = keyOf(type, object);
         if (key.name.empty()) {
-            return base::failWith(malformed("apply of a " + type.kind + " without metadata.name"));
+            return std::unexpected(malformed("apply of a " + type.kind + " without metadata.name"));
         }
         Call call{"apply", &type, {}};
         call.request.method = "PATCH";
@@ -312,7 +312,7 @@ ApiResult<ObjectList> Client::list(const ResourceType& type, const ListOptions& 
     call.request.accept = acceptFor(type, "List");
     auto answer = impl_->call(call, stop);
     if (!answer) {
-        return base::failWith(std::move(answer).error());
+        return std::unexpected(std::move(answer).error());
     }
     return parseList(answer->body, type);
 }
@@ -322,7 +322,7 @@ ApiResult<std::string> Client::getRaw(const std::string& target, std::stop_token
     call.request.target = target;
     auto answer = impl_->call(call, stop);
     if (!answer) {
-        return base::failWith(std::move(answer).error());
+        return std::unexpected(std::move(answer).error());
     }
     return std::move(answer->body);
 }
@@ -341,7 +341,7 @@ ApiResult<ObjectPtr> Client::update(const ResourceType& type, const base::Json& 
                                     std::stop_token stop) {
     const ObjectKey key = keyOf(type, object);
     if (key.name.empty()) {
-        return base::failWith(malformed("update of a " + type.kind + " without metadata.name"));
+        return std::unexpected(malformed("update of a " + type.kind + " without metadata.name"));
     }
     Impl::Call call{"update", &type, {}};
     call.request.method = "PUT";
@@ -379,10 +379,10 @@ ApiResult<void> Client::remove(const ResourceType& type, const ObjectKey& key,
                                const DeleteOptions& options) {
     if (key.name.empty()) {
         // The path without a name is the whole collection.
-        return base::failWith(malformed("delete of a " + type.kind + " without a name"));
+        return std::unexpected(malformed("delete of a " + type.kind + " without a name"));
     }
     if (uid.empty()) {
-        return base::failWith(
+        return std::unexpected(
             malformed("delete of " + type.kind + " " + key.str() + " without a UID"));
     }
     Impl::Call call{"delete", &type, {}};
@@ -392,7 +392,7 @@ ApiResult<void> Client::remove(const ResourceType& type, const ObjectKey& key,
     call.request.body = deleteBody(uid, options);
     auto answer = impl_->call(call, stop);
     if (!answer) {
-        return base::failWith(std::move(answer).error());
+        return std::unexpected(std::move(answer).error());
     }
     return {};
 }

@@ -4,6 +4,7 @@
 #include <cstdlib>
 #include <filesystem>
 
+#include "base/text.h"
 #include "kube/encoding.h"
 #include "kube/environment.h"
 #include "kube/kubeconfig.h"
@@ -60,7 +61,7 @@ std::string podNamespace(const std::string& serviceAccount) {
     std::string out = environment("POD_NAMESPACE");
     if (out.empty()) {
         auto content = readFile(serviceAccount + "/namespace");
-        out = content ? std::string(trim(*content)) : "";
+        out = content ? base::trimmed(*content) : "";
     }
     return out.empty() ? "default" : out;
 }
@@ -162,7 +163,7 @@ base::Result<ClusterConfig> inClusterConfig(const std::string& directory) {
         }
     }
     if (auto content = readFile(directory + "/namespace"); content) {
-        out.defaultNamespace = std::string(trim(*content));
+        out.defaultNamespace = base::trimmed(*content);
     }
     return out;
 }

@@ -158,17 +158,17 @@ ApiResult<void> Connection::connect(const Address& address, const Limits& limits
     if (state_ == State::Good && error != 0) {
         failed(std::strerror(error));
     }
-    return state_ == State::Good ? ApiResult<void>() : base::failWith(failure());
+    return state_ == State::Good ? ApiResult<void>() : std::unexpected(failure());
 }
 
 ApiResult<std::unique_ptr<Connection>> Connection::open(const std::string& host, int port,
                                                         const Limits& limits) {
     if (limits.stop.fd() < 0) {
-        return base::failWith(noAnswer(ErrorKind::Unreachable, "no file descriptor is left"));
+        return std::unexpected(noAnswer(ErrorKind::Unreachable, "no file descriptor is left"));
     }
     auto addresses = resolve(host, port, limits.until, limits.stop.token());
     if (!addresses) {
-        return base::failWith(std::move(addresses).error());
+        return std::unexpected(std::move(addresses).error());
     }
     ApiError last;
     for (size_t i = 0; i < addresses->size(); ++i) {
@@ -191,7 +191,7 @@ ApiResult<std::unique_ptr<Connection>> Connection::open(const std::string& host,
             break;
         }
     }
-    return base::failWith(last);
+    return std::unexpected(last);
 }
 
 ApiResult<void> Connection::secure(TlsSetup& tls, const Limits& limits) {
@@ -214,7 +214,7 @@ ApiResult<void> Connection::secure(TlsSetup& tls, const Limits& limits) {
     }
     ApiError error = failure();
     error.message = "TLS handshake: " + error.message;
-    return base::failWith(error);
+    return std::unexpected(error);
 }
 
 template <class Operation>
@@ -288,7 +288,7 @@ size_t Connection::write(const char* from, size_t size, const Limits& limits) {
 }
 
 bool Connection::dead() const {
-    return state_ != State::Good || quietlyClosed(fd_) ||
+    return state_ != State::Good || isIdleConnectionDead(fd_) ||
            (ssl_ != nullptr && SSL_has_pending(ssl_) == 1);
 }
 

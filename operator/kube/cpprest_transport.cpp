@@ -213,7 +213,7 @@ Plain* socketBehindProxy(void* handle) {
 // Before each request, on its connection: pooled, or new and without a socket yet.
 void prepare(asio::ip::tcp::socket& socket, int family) {
     if (socket.is_open()) {
-        if (quietlyClosed(socket.native_handle())) {
+        if (isIdleConnectionDead(socket.native_handle())) {
             throw StaleConnection();
         }
         return;
@@ -297,13 +297,13 @@ class CpprestTransport final : public AuthenticatedTransport {
                          const std::stop_token& stop, Client Clients::*which, Read read) {
         const auto until = std::chrono::steady_clock::now() + request.timeout;
         if (auto known = learnFamily(until, stop); !known) {
-            return base::failWith(known.error());
+            return std::unexpected(known.error());
         }
         const auto clients = currentClients();
         while (true) {
             auto made = makeRequest(request, headers);
             if (!made) {
-                return base::failWith(made.error());
+                return std::unexpected(made.error());
             }
             Running running;
             start(running, (*clients).*which, *made);
@@ -341,7 +341,7 @@ class CpprestTransport final : public AuthenticatedTransport {
         const std::string& first = proxy_.empty() ? config().server : proxy_;
         auto addresses = resolve(hostOf(first), portOf(first), until, stop);
         if (!addresses) {
-            return base::failWith(std::move(addresses).error());
+            return std::unexpected(std::move(addresses).error());
         }
         *family_ = addresses->front().family();
         familyUntil_ = now + kAge;
@@ -424,8 +424,8 @@ class CpprestTransport final : public AuthenticatedTransport {
             }
             return out;
         } catch (const std::exception& e) {
-            return base::failWith(noAnswer(ErrorKind::Malformed,
-                                           request.target + " cannot be requested: " + e.what()));
+            return std::unexpected(noAnswer(ErrorKind::Malformed,
+                                            request.target + " cannot be requested: " + e.what()));
         }
     }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/text.h"
 #include "kube/encoding.h"
 
 namespace kube {
@@ -63,7 +64,7 @@ base::Result<std::string> Credentials::fileToken() {
         return fileToken_;
     }
     auto content = readFile(config_.token.file);
-    std::string fresh(trim(content.valueOr("")));
+    std::string fresh = base::trimmed(content.value_or(""));
     // A rotation in progress: the old token is good for longer than the file is away, or empty.
     if (fresh.empty() && fileToken_.empty()) {
         return base::fail("token file " + config_.token.file +
@@ -96,7 +97,7 @@ base::Result<std::string> Credentials::execToken(const std::stop_token& stop,
         return exec_->token;
     }
     startExec();
-    if (!execDone_.wait_for(lock, stop, isAttended() ? kLoginLimit : patience,
+    if (!execDone_.wait_for(lock, stop, stdinIsTerminal() ? kLoginLimit : patience,
                             [this, mine = execBegun_] { return execEnded_ >= mine; })) {
         return base::fail("exec plug-in " + config_.exec.command +
                           (stop.stop_requested() ? " was not waited for: the call was stopped"
@@ -116,7 +117,7 @@ void Credentials::startExec() {
     }
     // The thread of the run before has nothing left to do but to end.
     execRun_ = std::jthread([this](const std::stop_token& stop) {
-        const auto limit = isAttended() ? kLoginLimit : kExecLimit;
+        const auto limit = stdinIsTerminal() ? kLoginLimit : kExecLimit;
         endExec(runExecPlugin(config_.exec, config_, stop, limit));
     });
     ++execBegun_;

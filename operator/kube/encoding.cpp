@@ -8,18 +8,9 @@
 #include <cstring>
 #include <fstream>
 
-#include "base/percent.h"
 #include "kube/yaml_reader.h"
 
 namespace kube {
-
-std::string percentEncode(std::string_view text) {
-    return base::percentEncode(text);
-}
-
-std::string percentDecode(std::string_view text) {
-    return base::percentDecode(text);
-}
 
 std::optional<std::string> base64Decode(std::string_view text) {
     std::string clean;
@@ -97,14 +88,6 @@ std::vector<std::string> warningTexts(std::string_view header) {
         }
     }
     return out;
-}
-
-std::string_view trim(std::string_view text) {
-    const char* kSpace = " \t\r\n";
-    const size_t first = text.find_first_not_of(kSpace);
-    return first == std::string_view::npos
-               ? std::string_view{}
-               : text.substr(first, text.find_last_not_of(kSpace) - first + 1);
 }
 
 }  // namespace kube

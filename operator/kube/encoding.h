@@ -6,15 +6,13 @@
 #include <string_view>
 #include <vector>
 
+#include "base/percent.h"
 #include "base/result.h"
 
 namespace kube {
 
-// Encodes all but the RFC 3986 unreserved characters as %XX, for a path segment or a query.
-std::string percentEncode(std::string_view text);
-
-// Decodes each %XX sequence, and leaves all other text unchanged.
-std::string percentDecode(std::string_view text);
+using base::percentDecode;
+using base::percentEncode;
 
 // Decodes standard base64, ignoring line breaks and spaces. Returns nullopt for invalid input.
 std::optional<std::string> base64Decode(std::string_view text);
@@ -25,8 +23,5 @@ base::Result<std::string> readFile(const std::string& path);
 
 // Extracts the messages from a Warning header such as `299 - "text one", 299 - "text two"`.
 std::vector<std::string> warningTexts(std::string_view header);
-
-// Removes leading and trailing white space.
-std::string_view trim(std::string_view text);
 
 }  // namespace kube

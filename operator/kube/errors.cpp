@@ -1,9 +1,9 @@
 #include "kube/errors.h"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
+#include "base/decimal.h"
 #include "base/json.h"
 
 namespace kube {
@@ -52,12 +52,8 @@ ErrorKind kindOf(const ApiError& error) {
 
 // Retry-After as seconds; its other form, a date, is not used by the API server.
 std::optional<std::chrono::seconds> parseSeconds(const std::string& text) {
-    int value = 0;
-    auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-    if (error != std::errc() || end != text.data() + text.size() || value < 0) {
-        return std::nullopt;
-    }
-    return std::chrono::seconds(value);
+    const int seconds = base::wholeNumber<int>(text).value_or(-1);
+    return seconds < 0 ? std::nullopt : std::optional(std::chrono::seconds(seconds));
 }
 
 // A proxy or a load balancer answers with a page, not a Status: its first line is what people need.

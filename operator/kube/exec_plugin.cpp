@@ -1,20 +1,14 @@
 #include "kube/exec_plugin.h"
 
-#include <fcntl.h>
-#include <poll.h>
-#include <spawn.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
-#include <cerrno>
-#include <csignal>
 #include <cstring>
-#include <vector>
+#include <format>
+#include <thread>
 
-#include "base/descriptors.h"
 #include "base/json.h"
+#include "kube/child_process.h"
 #include "kube/encoding.h"
-#include "kube/environment.h"
 
 namespace kube {
 namespace {
@@ -24,7 +18,7 @@ constexpr size_t kMaxOutput = 1U << 20U;
 std::string execInfo(const ExecPlugin& plugin, const ClusterConfig& cluster) {
     base::Json info = {{"apiVersion", plugin.apiVersion},
                        {"kind", "ExecCredential"},
-                       {"spec", {{"interactive", isAttended()}}}};
+                       {"spec", {{"interactive", stdinIsTerminal()}}}};
     if (plugin.provideClusterInfo) {
         base::Json about = {{"server", cluster.server}};
         if (!cluster.tlsServerName.empty()) {
@@ -52,145 +46,50 @@ std::string execInfo(const ExecPlugin& plugin, const ClusterConfig& cluster) {
     return base::dumpJson(info);
 }
 
-std::vector<std::string> childEnvironment(const ExecPlugin& plugin, const ClusterConfig& cluster) {
-    auto variables = originalEnvironment();
-    for (const auto& [name, value] : plugin.env) {
-        variables[name] = value;
-    }
-    variables["KUBERNETES_EXEC_INFO"] = execInfo(plugin, cluster);
-    std::vector<std::string> out;
-    for (const auto& [name, value] : variables) {
-        out.push_back(name + "=" + value);
-    }
-    return out;
-}
-
-std::vector<char*> pointers(std::vector<std::string>& texts) {
-    std::vector<char*> out;
-    for (auto& text : texts) {
-        out.push_back(text.data());
-    }
-    out.push_back(nullptr);
-    return out;
-}
-
-// Standard output goes to us, standard error to where ours goes: plug-ins explain themselves there.
-// A process group of its own, so that what it starts ends with it; but only the group in the
-// foreground may read from a terminal. Signals as a program expects them.
-int spawn(const ExecPlugin& plugin, const ClusterConfig& cluster, int output, pid_t& child) {
-    std::vector<std::string> words{plugin.command};
-    words.insert(words.end(), plugin.args.begin(), plugin.args.end());
-    auto variables = childEnvironment(plugin, cluster);
-    const bool attended = isAttended();
-    posix_spawn_file_actions_t actions;
-    posix_spawn_file_actions_init(&actions);
-    if (!attended) {
-        posix_spawn_file_actions_addopen(&actions, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
-    }
-    posix_spawn_file_actions_adddup2(&actions, output, STDOUT_FILENO);
-    posix_spawnattr_t attributes;
-    posix_spawnattr_init(&attributes);
-    sigset_t none;
-    sigset_t all;
-    sigemptyset(&none);
-    sigfillset(&all);
-    posix_spawnattr_setsigmask(&attributes, &none);
-    posix_spawnattr_setsigdefault(&attributes, &all);
-    const int group = attended ? 0 : POSIX_SPAWN_SETPGROUP;
-    posix_spawnattr_setflags(
-        &attributes, static_cast<short>(group | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF));
-    const int error = posix_spawnp(&child, plugin.command.c_str(), &actions, &attributes,
-                                   pointers(words).data(), pointers(variables).data());
-    posix_spawnattr_destroy(&attributes);
-    posix_spawn_file_actions_destroy(&actions);
-    return error;
-}
-
-// Until when to wait, in slices short enough to hear a stop.
-class Patience {
-  public:
-    Patience(std::chrono::milliseconds timeout, std::stop_token stop)
-        : until_(std::chrono::steady_clock::now() + timeout), stop_(std::move(stop)) {}
-
-    bool over() const {
-        return stop_.stop_requested() || std::chrono::steady_clock::now() >= until_;
-    }
-    bool stopped() const { return stop_.stop_requested(); }
-
-  private:
-    std::chrono::steady_clock::time_point until_;
-    std::stop_token stop_;
-};
-
-// False: too much, too late, or stopped.
-bool readAll(int pipe, const Patience& patience, std::string& out) {
-    constexpr int kSliceMs = 100;
-    char block[4096];
-    while (!patience.over() && out.size() <= kMaxOutput) {
-        pollfd ready{pipe, POLLIN, 0};
-        if (::poll(&ready, 1, kSliceMs) <= 0) {
-            continue;
-        }
-        const ssize_t n = ::read(pipe, block, sizeof block);
-        if (n == 0) {
-            return true;
-        }
-        out.append(block, n > 0 ? static_cast<size_t>(n) : 0);
-    }
-    return false;
-}
-
-// False: it did not end by itself, and was killed with all it started.
-bool awaitExit(pid_t child, bool kill, const Patience& patience, int& status) {
-    constexpr int kSliceMs = 5;
-    while (!kill && ::waitpid(child, &status, WNOHANG) == 0) {
-        ::poll(nullptr, 0, kSliceMs);
-        kill = patience.over();
-    }
-    if (!kill) {
-        return true;
-    }
-    ::kill(isAttended() ? child : -child, SIGKILL);
-    while (::waitpid(child, &status, 0) < 0 && errno == EINTR) {
-    }
-    return false;
-}
-
+// Returns the plug-in's standard output. Standard error is inherited, because plug-ins print their
+// prompts and errors there.
 base::Result<std::string> runForOutput(const ExecPlugin& plugin, const ClusterConfig& cluster,
                                        const std::stop_token& stop,
                                        std::chrono::milliseconds timeout) {
-    int ends[2];
-    if (base::openPipe(ends) != 0) {
-        return base::fail(std::strerror(errno));
+    // Only the process group in the foreground may read from a terminal.
+    const bool interactive = stdinIsTerminal();
+    ChildOptions options{.input = interactive ? ChildOptions::kInherit : ChildOptions::kNull,
+                         .output = ChildOptions::kCapture,
+                         .ownGroup = !interactive};
+    for (const auto& [name, value] : plugin.env) {
+        options.variables[name] = value;
     }
-    pid_t child = 0;
-    const int error = spawn(plugin, cluster, ends[1], child);
-    ::close(ends[1]);
-    if (error != 0) {
-        ::close(ends[0]);
-        return base::fail(std::string("cannot be started: ") + std::strerror(error));
+    options.variables["KUBERNETES_EXEC_INFO"] = execInfo(plugin, cluster);
+    auto command = plugin.args;
+    command.insert(command.begin(), plugin.command);
+    ChildProcess child(std::move(command), options);
+    if (child.startError() != 0) {
+        return base::fail(std::format("cannot be started: {}", std::strerror(child.startError())));
     }
-    const Patience patience(timeout, stop);
+    const auto deadline = std::chrono::steady_clock::now() + timeout;
     std::string output;
-    const bool complete = readAll(ends[0], patience, output);
-    ::close(ends[0]);
-    int status = 0;
-    if (!awaitExit(child, !complete, patience, status)) {
-        return base::fail(patience.stopped() ? "was stopped"
-                                             : "gave no credential within " +
-                                                   std::to_string(timeout.count()) + " ms");
+    while (!child.outputHasEnded() || !child.exitCode()) {
+        std::this_thread::sleep_for(std::chrono::milliseconds(5));
+        output += child.output();
+        if (stop.stop_requested() || std::chrono::steady_clock::now() >= deadline ||
+            output.size() > kMaxOutput) {
+            child.kill();
+            return base::fail(stop.stop_requested() ? "was stopped"
+                                                    : std::format("gave no credential within {} ms",
+                                                                  timeout.count()));
+        }
     }
-    if (!WIFEXITED(status) || WEXITSTATUS(status) != 0) {
-        return base::fail(WIFEXITED(status)
-                              ? "ended with code " + std::to_string(WEXITSTATUS(status))
-                              : "was ended by signal " + std::to_string(WTERMSIG(status)));
+    if (const int code = child.exitCode().value_or(0); code != 0) {
+        return base::fail(child.endingSignal() == 0
+                              ? std::format("ended with code {}", code)
+                              : std::format("was ended by signal {}", child.endingSignal()));
     }
     return output;
 }
 
 }  // namespace
 
-bool isAttended() {
+bool stdinIsTerminal() {
     return ::isatty(STDIN_FILENO) != 0;
 }
 

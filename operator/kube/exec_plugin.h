@@ -24,7 +24,7 @@ struct ExecCredential {
 };
 
 // Returns whether standard input is a terminal, so that a user can answer prompts.
-bool isAttended();
+bool stdinIsTerminal();
 
 base::Result<ExecCredential> runExecPlugin(
     const ExecPlugin& plugin, const ClusterConfig& cluster, std::stop_token stop,

@@ -23,7 +23,7 @@ void keepAlive(int fd) {
     ::setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
 }
 
-bool quietlyClosed(int fd) {
+bool isIdleConnectionDead(int fd) {
     pollfd idle{fd, POLLIN, 0};  // the end of the stream makes it readable
     return ::poll(&idle, 1, 0) != 0;
 }

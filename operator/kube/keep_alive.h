@@ -9,6 +9,6 @@ void keepAlive(int fd);
 
 // Returns true if an idle connection is unusable because the peer closed it or sent unexpected
 // data.
-bool quietlyClosed(int fd);
+bool isIdleConnectionDead(int fd);
 
 }  // namespace kube

@@ -174,7 +174,7 @@ void readExec(Reader& user, const KubeconfigOrigin& origin, ClusterConfig& out) 
     out.exec.installHint = scalarAt(exec, "installHint");
     out.exec.provideClusterInfo =
         user.boolean(exec, "provideClusterInfo", "exec.provideClusterInfo");
-    if (scalarAt(exec, "interactiveMode") == "Always" && !isAttended()) {
+    if (scalarAt(exec, "interactiveMode") == "Always" && !stdinIsTerminal()) {
         user.fail("exec.interactiveMode",
                   "Always cannot be met: standard input is no terminal: use a plug-in that asks "
                   "nothing");

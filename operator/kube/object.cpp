@@ -246,7 +246,7 @@ struct NoWriter : rapidjson::BaseReaderHandler<> {
 ApiResult<ObjectPtr> Object::parse(std::string_view text, const std::string& apiVersion,
                                    const std::string& kind) {
     if (text.find('\0') != std::string_view::npos) {
-        return base::failWith(malformed("no JSON: a byte of value 0"));
+        return std::unexpected(malformed("no JSON: a byte of value 0"));
     }
     auto object = std::make_shared<Object>();
     rapidjson::StringBuffer out(nullptr, text.size() + 1);
@@ -259,17 +259,17 @@ ApiResult<ObjectPtr> Object::parse(std::string_view text, const std::string& api
                                 rapidjson::kParseValidateEncodingFlag;
     auto parsed = reader.Parse<kFlags>(input, copier);
     if (parsed.IsError()) {
-        return base::failWith(malformed(std::string("no JSON at byte ") +
-                                        std::to_string(parsed.Offset()) + ": " +
-                                        rapidjson::GetParseError_En(parsed.Code())));
+        return std::unexpected(malformed(std::string("no JSON at byte ") +
+                                         std::to_string(parsed.Offset()) + ": " +
+                                         rapidjson::GetParseError_En(parsed.Code())));
     }
     std::string_view compact(out.GetString(), out.GetSize());
     if (compact.empty() || compact.front() != '{') {
-        return base::failWith(malformed("no JSON object"));
+        return std::unexpected(malformed("no JSON object"));
     }
     const auto& version = object->meta_.resourceVersion;
     if (!version.empty() && !isVersion(version)) {
-        return base::failWith(malformed("\"" + version + "\" is no resourceVersion"));
+        return std::unexpected(malformed("\"" + version + "\" is no resourceVersion"));
     }
     const std::string addVersion = copier.sawApiVersion() ? "" : apiVersion;
     const std::string addKind = copier.sawKind() ? "" : kind;

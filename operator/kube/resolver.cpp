@@ -82,8 +82,8 @@ std::shared_ptr<LookUp> join(const std::string& host, int port) {
 
 ApiResult<std::vector<Address>> outcome(const std::string& host, Found found) {
     if (found.addresses.empty()) {
-        return base::failWith(noAnswer(ErrorKind::Unreachable,
-                                       "name " + host + " cannot be looked up: " + found.error));
+        return std::unexpected(noAnswer(ErrorKind::Unreachable,
+                                        "name " + host + " cannot be looked up: " + found.error));
     }
     return std::move(found.addresses);
 }
@@ -102,9 +102,9 @@ ApiResult<std::vector<Address>> resolve(const std::string& host, int port,
         return outcome(host, *lookup->found);
     }
     if (stop.stop_requested()) {
-        return base::failWith(noAnswer(ErrorKind::Cancelled, "the call was stopped"));
+        return std::unexpected(noAnswer(ErrorKind::Cancelled, "the call was stopped"));
     }
-    return base::failWith(
+    return std::unexpected(
         noAnswer(ErrorKind::Timeout, "the look-up of the name " + host + " took too long"));
 }
 

@@ -8,7 +8,7 @@
 #include <optional>
 #include <string_view>
 
-#include "base/lower_case.h"
+#include "base/text.h"
 #include "kube/encoding.h"
 
 namespace kube {
@@ -89,17 +89,10 @@ bool entryNames(std::string_view entry, const std::string& host, int port) {
 }
 
 bool excluded(const std::string& noProxy, const std::string& server, int port) {
-    const auto entries = base::lowerCase(noProxy);
     const auto host = base::lowerCase(server);
-    std::string_view list = entries;
-    while (!list.empty()) {
-        const size_t comma = std::min(list.find(','), list.size());
-        if (entryNames(trim(list.substr(0, comma)), host, port)) {
-            return true;
-        }
-        list.remove_prefix(std::min(comma + 1, list.size()));
-    }
-    return false;
+    return std::ranges::any_of(base::split(base::lowerCase(noProxy), ","), [&](const auto& entry) {
+        return entryNames(base::trimmed(entry), host, port);
+    });
 }
 
 bool loopback(const std::string& host) {

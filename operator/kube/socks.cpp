@@ -22,7 +22,7 @@ class SocksHandshake {
         const std::string methods = login.empty() ? std::string{kOpen} : std::string{kOpen, kLogin};
         auto chosen = exchange(kVersion + counted(methods), 2);
         if (!chosen) {
-            return base::failWith(chosen.error());
+            return std::unexpected(chosen.error());
         }
         if ((*chosen)[0] != kVersion) {
             return refusal("it does not speak SOCKS 5");
@@ -44,7 +44,7 @@ class SocksHandshake {
                                     static_cast<char>(port / 256) + static_cast<char>(port % 256);
         auto head = exchange(request, 4);
         if (!head) {
-            return base::failWith(head.error());
+            return std::unexpected(head.error());
         }
         if ((*head)[1] != 0) {
             return refusal("no tunnel to " + host + ":" + std::to_string(port) + ": " +
@@ -87,7 +87,7 @@ class SocksHandshake {
     }
 
     static ApiResult<void> refusal(const std::string& why) {
-        return base::failWith(noAnswer(ErrorKind::Unreachable, why));
+        return std::unexpected(noAnswer(ErrorKind::Unreachable, why));
     }
 
     ApiResult<void> logIn(const std::string& login) {
@@ -99,7 +99,7 @@ class SocksHandshake {
         }
         auto answer = exchange(kLoginVersion + counted(user) + counted(password), 2);
         if (!answer) {
-            return base::failWith(answer.error());
+            return std::unexpected(answer.error());
         }
         return (*answer)[1] == 0 ? ApiResult<void>() : refusal("wrong user or password");
     }
@@ -109,12 +109,12 @@ class SocksHandshake {
         if (type == kName) {
             auto length = exchange("", 1);
             if (!length) {
-                return base::failWith(length.error());
+                return std::unexpected(length.error());
             }
             size = static_cast<unsigned char>(length->front());
         }
         auto withPort = exchange("", size + 2);
-        return withPort ? ApiResult<void>() : base::failWith(withPort.error());
+        return withPort ? ApiResult<void>() : std::unexpected(withPort.error());
     }
 
     // Sends `request` and reads exactly `expected` bytes, because later bytes come from the API
@@ -127,7 +127,7 @@ class SocksHandshake {
         for (size_t done = 0; done < expected;) {
             const size_t read = connection_.read(out.data() + done, expected - done, limits_);
             if (read == 0) {
-                return base::failWith(connection_.failure());
+                return std::unexpected(connection_.failure());
             }
             done += read;
         }

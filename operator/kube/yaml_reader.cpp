@@ -16,7 +16,7 @@ namespace {
 
 template <size_t N>
 bool isOneOf(const std::string& text, const std::array<const char*, N>& words) {
-    return std::find(words.begin(), words.end(), text) != words.end();
+    return std::ranges::contains(words, text);
 }
 
 bool isNullWord(const std::string& text) {
@@ -253,7 +253,7 @@ class YamlConverter {
     }
 
     void doubt(const YamlNode& node, bool isKey) {
-        if (auto what = node.tag == "?" ? doubtAboutScalar(node.text, isKey) : ""; !what.empty()) {
+        if (auto what = node.tag == "?" ? scalarWarning(node.text, isKey) : ""; !what.empty()) {
             document_.doubts.emplace(node.line, std::move(what));
         }
     }

@@ -60,38 +60,12 @@ std::string whyInvalid(const std::string& text, const YAML::Exception& error) {
     return atYamlLine(error.mark.line + 1, "not valid YAML: " + error.msg);
 }
 
-size_t lengthOfCharacter(unsigned char first) {
-    if (first < 0x80) {
-        return 1;
-    }
-    if (first >= 0xC2 && first < 0xE0) {
-        return 2;
-    }
-    if (first >= 0xE0 && first < 0xF0) {
-        return 3;
-    }
-    return first >= 0xF0 && first < 0xF5 ? 4 : 0;
-}
-
 // Returns the offset of the first invalid UTF-8 sequence, or npos for valid UTF-8, UTF-16 or
 // UTF-32.
 size_t notUtf8(const std::string& text) {
-    if (text.contains('\0') || text.starts_with("\xff\xfe") || text.starts_with("\xfe\xff")) {
-        return std::string::npos;
-    }
-    for (size_t i = 0; i < text.size();) {
-        size_t length = lengthOfCharacter(static_cast<unsigned char>(text[i]));
-        for (size_t k = 1; k < length; ++k) {
-            if (i + k >= text.size() || (static_cast<unsigned char>(text[i + k]) & 0xC0U) != 0x80) {
-                length = 0;
-            }
-        }
-        if (length == 0) {
-            return i;
-        }
-        i += length;
-    }
-    return std::string::npos;
+    const bool isWide =
+        text.contains('\0') || text.starts_with("\xff\xfe") || text.starts_with("\xfe\xff");
+    return isWide ? std::string::npos : base::findInvalidUtf8(text);
 }
 
 int lineOfOffset(std::string_view text, size_t offset) {
@@ -317,7 +291,7 @@ std::string atYamlLine(int line, const std::string& cause) {
     return "line " + std::to_string(std::max(line, 1)) + ": " + base::oneLine(cause);
 }
 
-std::string doubtAboutScalar(const std::string& text, bool isKey) {
+std::string scalarWarning(const std::string& text, bool isKey) {
     if (text.find_first_of("\xc2\xe2") == std::string::npos) {
         return "";
     }

@@ -38,6 +38,6 @@ base::Result<YamlTree> parseYamlTree(const std::string& written);
 
 // Returns a warning if a plain scalar has suspicious quotes or spaces, and otherwise an empty
 // string.
-std::string doubtAboutScalar(const std::string& text, bool isKey);
+std::string scalarWarning(const std::string& text, bool isKey);
 
 }  // namespace kube

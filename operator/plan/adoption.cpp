@@ -60,7 +60,7 @@ const Json* pathLike(const Json& ingress, const std::string& host, const Json& p
 }  // namespace
 
 bool canServeAdopted(const Plan& plan) {
-    auto conditions = api::parseConditions(base::arrayAt(plan.status, "/conditions"));
+    const auto conditions = api::fromJson<api::StatusConditions>(plan.status).conditions;
     const auto* serves = api::findCondition(conditions, "WebReady");
     return serves != nullptr && serves->status == api::kTrue;
 }

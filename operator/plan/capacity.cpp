@@ -58,16 +58,13 @@ int64_t webPodsWithin(const ScalableApp& app, int64_t pods) {
 // Returns the measured or the assumed connections per pod. Pools open their connections on demand,
 // so a low measurement counts only if the pods were under load.
 PodConnections databaseConnectionsOf(const ScalableApp& app, const api::Database& database) {
-    const auto& scaling = app.remembered.scaling;
-    const int64_t web = base::intAt(scaling, "/connections/web").value_or(0);
-    const int64_t others = base::intAt(scaling, "/connections/workers").value_or(0);
+    const auto& seen = *app.status.web->scaling->connections;
     // A pod keeps at least one further connection to each shard.
     const int64_t shards = database.sharding ? database.sharding->logicalShards : 0;
     const int64_t assumed = kAssumedPool.web + shards;
-    const bool isMeasured =
-        web >= assumed || (web > 0 && base::boolAt(scaling, "/connections/underLoad") == true);
-    return {.web = isMeasured ? web : assumed,
-            .others = std::max(others, kAssumedPool.others + shards),
+    const bool isMeasured = seen.web >= assumed || (seen.web > 0 && seen.underLoad);
+    return {.web = isMeasured ? seen.web : assumed,
+            .others = std::max(seen.workers, kAssumedPool.others + shards),
             .isMeasured = isMeasured};
 }
 

@@ -1,8 +1,8 @@
 #include "plan/failures.h"
 
 #include <algorithm>
-#include <cctype>
 
+#include "base/text.h"
 #include "plan/common/filled.h"
 #include "plan/tier.h"
 
@@ -447,12 +447,7 @@ const std::vector<Failure>& failures() {
 }
 
 bool contains(const std::string& text, const std::string& part) {
-    auto found =
-        std::search(text.begin(), text.end(), part.begin(), part.end(), [](char a, char b) {
-            return std::tolower(static_cast<unsigned char>(a)) ==
-                   std::tolower(static_cast<unsigned char>(b));
-        });
-    return part.empty() || found != text.end();
+    return base::lowerCase(text).contains(base::lowerCase(part));
 }
 
 std::string fixFor(const std::string& fix, const std::string& tier) {
@@ -507,13 +502,13 @@ const Failure* failureOf(Source source, const std::string& reason, const std::st
     return nullptr;
 }
 
-const Failure* failureIn(const std::string& reason, const std::string& told) {
+const Failure* failureIn(const std::string& reason, const std::string& message) {
     const Failure* general = nullptr;
     for (const auto& one : failures()) {
         if (one.source == Source::Log || reason != one.reason) {
             continue;
         }
-        if (contains(told, *one.detail == '\0' ? one.words : one.detail)) {
+        if (contains(message, *one.detail == '\0' ? one.words : one.detail)) {
             return &one;
         }
         general = &one;

@@ -53,9 +53,9 @@ const std::vector<Failure>& failures();
 // Returns the first entry that matches, or null if none does.
 const Failure* failureOf(Source source, const std::string& reason, const std::string& message);
 
-// Returns the entry for a condition's reason and its message `told`. If the message matches no
+// Returns the entry for a condition's reason and its `message`. If the message matches no
 // entry, it returns the last entry with that reason.
-const Failure* failureIn(const std::string& reason, const std::string& told);
+const Failure* failureIn(const std::string& reason, const std::string& message);
 
 // Returns `fix` with its placeholders replaced by the tier's fields.
 std::string fixFor(const std::string& fix, const std::string& tier);

@@ -6,7 +6,6 @@
 #include <string_view>
 #include <vector>
 
-#include "api/condition.h"
 #include "base/json.h"
 #include "plan/common/children.h"
 #include "plan/tier.h"
@@ -14,65 +13,54 @@
 namespace plan {
 namespace {
 
+using api::AppStatus;
+using api::SetStatus;
 using base::Json;
 
 // The part of a status that is about one tier.
 struct TierInStatus {
-    const Json& status;
-    const Json& summary;
+    const AppStatus& status;
     api::Condition condition;
+    bool hasReadyPod = false;
 
     bool isTrue() const { return condition.status == api::kTrue; }
 };
 
-bool reportsReadyPod(const Json& summary) {
-    return base::intAt(summary, "/ready").value_or(0) > 0;
-}
-
-bool reportsFlag(const Json& object, const char* pointer) {
-    return base::boolAt(object, pointer).value_or(false);
-}
-
-const Json* setNamed(const Json& status, std::string_view name) {
-    const auto& sets = base::arrayAt(status, "/sets");
-    const auto found = std::ranges::find_if(
-        sets, [&](const Json& set) { return base::viewAt(set, "/name") == name; });
-    return found == sets.end() ? nullptr : &*found;
+const SetStatus* setNamed(const AppStatus& status, const std::string& name) {
+    const auto found = std::ranges::find(status.sets, name, &SetStatus::name);
+    return found == status.sets.end() ? nullptr : &*found;
 }
 
 // Returns the size of a set without the new members that have never served, whose absence does not
 // affect visitors.
-int64_t establishedMembers(const Json& set) {
-    return base::intAt(set, "/size").value_or(0) - base::intAt(set, "/starting").value_or(0);
+int64_t establishedMembers(const SetStatus& set) {
+    return set.size - set.starting;
 }
 
-bool isStartingSet(const Json* set) {
-    return set != nullptr && set->contains("starting") && establishedMembers(*set) == 0;
+bool isStartingSet(const SetStatus* set) {
+    return set != nullptr && set->starting > 0 && establishedMembers(*set) == 0;
 }
 
 bool servesWithOnePod(const TierInStatus& tier) {
-    return reportsReadyPod(tier.summary) && tier.condition.reason != "NoServers";
+    return tier.hasReadyPod && tier.condition.reason != "NoServers";
 }
 
 // Ready members that the operator cannot poll are no evidence of an outage.
 bool clusterServesVisitors(const TierInStatus& tier) {
-    return tier.isTrue() || reportsFlag(tier.summary, "/writesWithoutStandby") ||
-           (tier.condition.reason == "MembersSilent" && reportsReadyPod(tier.summary));
+    return tier.isTrue() || tier.status.database->writesWithoutStandby ||
+           (tier.condition.reason == "MembersSilent" && tier.hasReadyPod);
 }
 
 bool shardsServeVisitors(const TierInStatus& tier) {
     bool allHaveReadyPods = true;
     bool allHavePrimaries = true;
     bool oneAwaitsStandby = false;
-    for (const auto& cluster : base::arrayAt(tier.summary, "/clusters")) {
-        const auto* members = base::intAt(cluster, "/number") == 0
-                                  ? base::at(tier.status, "/database")
-                                  : base::at(cluster, "/database");
-        if (members != nullptr &&
-            !isStartingSet(setNamed(tier.status, base::viewAt(cluster, "/name")))) {
-            allHaveReadyPods = allHaveReadyPods && reportsReadyPod(*members);
-            allHavePrimaries = allHavePrimaries && members->contains("primary");
-            oneAwaitsStandby = oneAwaitsStandby || reportsFlag(*members, "/writesWithoutStandby");
+    for (const auto& cluster : tier.status.sharding->clusters) {
+        const auto& members = tier.status.databaseOf(cluster.number);
+        if (members && !isStartingSet(setNamed(tier.status, cluster.name))) {
+            allHaveReadyPods = allHaveReadyPods && members->ready > 0;
+            allHavePrimaries = allHavePrimaries && !members->primary.empty();
+            oneAwaitsStandby = oneAwaitsStandby || members->writesWithoutStandby;
         }
     }
     return tier.isTrue() || (oneAwaitsStandby && allHavePrimaries) ||
@@ -80,7 +68,7 @@ bool shardsServeVisitors(const TierInStatus& tier) {
 }
 
 bool oneRegionWrites(const TierInStatus& tier) {
-    return reportsFlag(tier.summary, "/writable") || reportsFlag(tier.summary, "/peerWrites");
+    return tier.status.geo->writable == true || tier.status.geo->peerWrites == true;
 }
 
 // A full cache or queue still counts as serving. It refuses only some requests, which the error
@@ -89,35 +77,26 @@ bool cacheServesVisitors(const TierInStatus& tier) {
     bool allHaveReadyPods = true;
     bool allHavePrimaries = true;
     bool oneStarts = false;
-    for (const auto& set : base::arrayAt(tier.status, "/sets")) {
-        if (base::viewAt(set, "/tier") != "cache") {
-            continue;
+    for (const auto& set : tier.status.sets) {
+        if (set.tier == "cache") {
+            const bool starts = isStartingSet(&set);
+            oneStarts = oneStarts || starts;
+            allHaveReadyPods = allHaveReadyPods && (starts || set.ready > 0);
+            allHavePrimaries = allHavePrimaries && (starts || !set.primary.empty());
         }
-        const bool starts = isStartingSet(&set);
-        oneStarts = oneStarts || starts;
-        allHaveReadyPods = allHaveReadyPods && (starts || reportsReadyPod(set));
-        allHavePrimaries = allHavePrimaries && (starts || set.contains("primary"));
     }
     return allHaveReadyPods &&
            (tier.condition.reason != "NoPrimary" || (oneStarts && allHavePrimaries));
 }
 
 bool brokersHaveMajority(const TierInStatus& tier) {
-    return std::ranges::all_of(base::arrayAt(tier.status, "/sets"), [](const Json& set) {
-        return base::viewAt(set, "/tier") != "queue" ||
-               2 * base::intAt(set, "/ready").value_or(0) > establishedMembers(set);
+    return std::ranges::all_of(tier.status.sets, [](const SetStatus& set) {
+        return set.tier != "queue" || 2 * set.ready > establishedMembers(set);
     });
 }
 
-// Whether a tier's summary describes an external server. An external bucket has the summary
-// "external", and an external database has only `secretName`.
-bool isExternalServer(const Json& summary) {
-    return base::viewAt(summary, "/summary") == "external" ||
-           (summary.contains("secretName") && !summary.contains("summary"));
-}
-
 bool bucketServesVisitors(const TierInStatus& tier) {
-    return tier.isTrue() || isExternalServer(tier.summary);
+    return tier.isTrue() || tier.status.bucket->isExternal();
 }
 
 struct NeededTier {
@@ -143,62 +122,51 @@ constexpr auto kNeededTiers = std::to_array<NeededTier>(
      {.name = "cdn", .serves = servesWithOnePod},
      {.name = "web", .serves = servesWithOnePod}});
 
-api::Condition conditionInStatus(const Json& status, std::string_view type) {
-    for (const auto& condition : base::arrayAt(status, "/conditions")) {
-        if (base::viewAt(condition, "/type") == type) {
-            api::Condition out;
-            out.status = base::textAt(condition, "/status");
-            out.reason = base::textAt(condition, "/reason");
-            return out;
-        }
-    }
-    return {};
-}
-
-const Json* tierSummaryIn(const Json& status, const char* tier) {
-    return base::at(status, std::string("/") + tier);
+api::Condition conditionInStatus(const AppStatus& status, const char* type) {
+    const auto* found = api::findCondition(status.conditions, type);
+    return found == nullptr ? api::Condition() : *found;
 }
 
 const char* conditionTypeOfTier(std::string_view name) {
-    return std::ranges::find_if(tiers(), [&](const Tier& one) { return name == one.name; })
-        ->condition;
+    return std::ranges::find(tiers(), name, &Tier::name)->condition;
 }
 
-TierInStatus tierInStatus(const Json& status, const Json& summary, std::string_view name) {
+TierInStatus tierInStatus(const AppStatus& status, const api::PodCounts& pods, const char* name) {
     return {.status = status,
-            .summary = summary,
-            .condition = conditionInStatus(status, conditionTypeOfTier(name))};
+            .condition = conditionInStatus(status, conditionTypeOfTier(name)),
+            .hasReadyPod = pods.ready > 0};
 }
 
-bool isListedAsStarting(const Json& status, std::string_view tier) {
-    return std::ranges::any_of(base::arrayAt(status, "/startingTiers"),
-                               [&](const Json& one) { return base::viewAt(one, "") == tier; });
+bool isListedAsStarting(const AppStatus& status, std::string_view tier) {
+    return std::ranges::contains(status.startingTiers, tier);
 }
 
 // Whether the application writes to another database: the primary region's, or an import's source
 // before the cutover.
-bool writesGoElsewhere(const Json& status) {
-    const auto step = base::viewAt(status, "/database/import/step");
-    return base::boolAt(status, "/geo/writable") == false || step == "Checking" ||
-           step == "Copying" || step == "Following";
+bool writesGoElsewhere(const AppStatus& status) {
+    using enum api::ImportStep;
+    const auto step = status.database->import->step;
+    return status.geo->writable == false || step == Checking || step == Copying ||
+           step == Following;
 }
 
-bool wasStoppedByHand(const Json& status) {
-    return conditionInStatus(status, "Paused").status == api::kTrue &&
-           std::ranges::any_of(kNeededTiers, [&](const NeededTier& tier) {
-               const auto* summary = tierSummaryIn(status, tier.name);
-               return summary != nullptr && base::intAt(*summary, "/replicas") == 0 &&
-                      !isListedAsStarting(status, tier.name);
-           });
+bool wasStoppedByHand(const AppStatus& status) {
+    if (conditionInStatus(status, "Paused").status != api::kTrue) {
+        return false;
+    }
+    auto pods = status.podCounts();
+    return std::ranges::any_of(kNeededTiers, [&](const NeededTier& tier) {
+        return pods[tier.name].replicas == 0 && !isListedAsStarting(status, tier.name);
+    });
 }
 
 // Whether a `Recreate` rollout interrupts the application as planned. The interruption of a failed
 // release counts as an outage, because it needs intervention.
-bool isInterruptedAsExpected(const Json& status) {
-    const auto& releases = base::arrayAt(status, "/web/releases");
-    return reportsFlag(status, "/recreate/interrupted") &&
+bool isInterruptedAsExpected(const AppStatus& status) {
+    const auto& releases = status.web->releases;
+    return status.recreate->interrupted &&
            conditionInStatus(status, "Stalled").status != api::kTrue &&
-           (releases.empty() || !releases.back().contains("cause"));
+           (releases.empty() || !releases.back().cause);
 }
 
 // Returns the number of ready pods in the tier's workloads, or nothing if the tier has no workload.
@@ -214,117 +182,94 @@ std::optional<int64_t> readyInWorkloadsOf(std::string_view tier,
     return out;
 }
 
-void markTierWithoutPods(Json& status, const char* tier) {
-    status[tier].erase("writesWithoutStandby");
-    for (auto& condition : status["conditions"]) {
-        if (base::viewAt(condition, "/type") == conditionTypeOfTier(tier)) {
-            condition["status"] = api::kFalse;
+void markTierWithoutPods(AppStatus& status, std::string_view tier) {
+    if (tier == "database") {
+        status.database.edit().writesWithoutStandby = false;
+    }
+    for (auto& condition : status.conditions) {
+        if (condition.type == conditionTypeOfTier(tier)) {
+            condition.status = api::kFalse;
         }
     }
-    for (auto& set : status["sets"]) {
-        if (base::viewAt(set, "/tier") == tier) {
-            set["ready"] = 0;
+    for (auto& set : status.sets) {
+        if (set.tier == tier) {
+            set.ready = 0;
         }
     }
 }
 
 // Returns how many members of `set` have never served. `before` is its entry in the previous
 // status.
-int64_t startingMembers(const Json& set, const Json* before, bool tierServes) {
-    const int64_t size = base::intAt(set, "/size").value_or(0);
+int64_t startingMembers(const SetStatus& set, const SetStatus* before, bool tierServes) {
     const int64_t established = before == nullptr ? 0 : establishedMembers(*before);
     // Ready members of a new set still have to elect a primary.
-    if (established == 0 && !set.contains("primary") && !(tierServes && reportsReadyPod(set))) {
-        return size;
+    if (established == 0 && set.primary.empty() && !(tierServes && set.ready > 0)) {
+        return set.size;
     }
-    return std::max<int64_t>(0,
-                             size - std::max(established, base::intAt(set, "/ready").value_or(0)));
-}
-
-void recordStartingMembers(Json& status, const Json* before) {
-    if (!status.contains("sets")) {
-        return;
-    }
-    for (auto& set : status["sets"]) {
-        const auto condition =
-            conditionInStatus(status, conditionTypeOfTier(base::viewAt(set, "/tier")));
-        const auto* earlier =
-            before == nullptr ? nullptr : setNamed(*before, base::viewAt(set, "/name"));
-        set.erase("starting");
-        if (const int64_t count = startingMembers(set, earlier, condition.status == api::kTrue);
-            count > 0) {
-            set["starting"] = count;
-        }
-    }
-}
-
-// Whether the tier has not served before. This includes a managed server that replaces an external
-// one.
-bool isNewTier(const Json* before, const Json& summary, const char* tier) {
-    const auto* earlier = before == nullptr ? nullptr : tierSummaryIn(*before, tier);
-    return earlier == nullptr || isListedAsStarting(*before, tier) ||
-           (isExternalServer(*earlier) && !isExternalServer(summary));
+    return std::max<int64_t>(0, set.size - std::max(established, set.ready));
 }
 
 }  // namespace
 
-void recordStartingTiers(Json& status, const Json& app) {
-    const auto* before = base::at(app, "/status");
-    recordStartingMembers(status, before);
-    std::vector<std::string> starting;
+void recordStartingTiers(AppStatus& status, const AppStatus& previous) {
+    for (auto& set : status.sets) {
+        const auto condition = conditionInStatus(status, conditionTypeOfTier(set.tier));
+        set.starting =
+            startingMembers(set, setNamed(previous, set.name), condition.status == api::kTrue);
+    }
+    const auto pods = status.podCounts();
+    const auto podsBefore = previous.podCounts();
     for (const auto& needed : kNeededTiers) {
-        const auto* summary = tierSummaryIn(status, needed.name);
-        if (summary == nullptr) {
+        const std::string name = needed.name;
+        if (!pods.contains(name)) {
             continue;
         }
-        const auto tier = tierInStatus(status, *summary, needed.name);
-        const bool isNew = isNewTier(before, *summary, needed.name);
+        const auto tier = tierInStatus(status, pods.at(name), needed.name);
+        // A managed bucket that replaces an external one has not served before either.
+        const bool isNew =
+            !podsBefore.contains(name) || isListedAsStarting(previous, name) ||
+            (name == "bucket" && previous.bucket->isExternal() && !status.bucket->isExternal());
         bool hasStarted = needed.startsByCondition ? tier.isTrue() : needed.serves(tier);
         // The web tier starts only after the database, because web pods can be ready hours before a
         // restored database is.
-        if (needed.name == std::string_view("web") && !writesGoElsewhere(status)) {
-            hasStarted = hasStarted && std::ranges::count(starting, "database") == 0;
+        if (name == "web" && !writesGoElsewhere(status)) {
+            hasStarted = hasStarted && !isListedAsStarting(status, "database");
         }
         if ((isNew && !hasStarted) || tier.condition.reason == kScaledToZero ||
             tier.condition.reason == kScalingToZero) {
-            starting.emplace_back(needed.name);
+            status.startingTiers.push_back(name);
         }
     }
-    if (!starting.empty()) {
-        status["startingTiers"] = starting;
-    }
 }
 
-bool isInService(const Json& status) {
-    return tierSummaryIn(status, "web") != nullptr && !isListedAsStarting(status, "web") &&
-           tierSummaryIn(status, "maintenance") == nullptr && !wasStoppedByHand(status) &&
-           !isInterruptedAsExpected(status);
+bool isInService(const AppStatus& status) {
+    return status.web && !isListedAsStarting(status, "web") && !status.maintenance &&
+           !wasStoppedByHand(status) && !isInterruptedAsExpected(status);
 }
 
-std::map<std::string, bool> tiersDown(const Json& status) {
+std::map<std::string, bool> tiersDown(const AppStatus& status) {
     std::map<std::string, bool> out;
     const bool inService = isInService(status);
+    const auto pods = status.podCounts();
     for (const auto& needed : kNeededTiers) {
-        if (const auto* summary = tierSummaryIn(status, needed.name)) {
+        if (const auto own = pods.find(needed.name); own != pods.end()) {
             out[needed.name] = inService && !isListedAsStarting(status, needed.name) &&
                                !(needed.isDatabase && writesGoElsewhere(status)) &&
-                               !needed.serves(tierInStatus(status, *summary, needed.name));
+                               !needed.serves(tierInStatus(status, own->second, needed.name));
         }
     }
     return out;
 }
 
-bool regionsAwaitOnlyEmptyClusters(const Json& status) {
+bool regionsAwaitOnlyEmptyClusters(const AppStatus& status) {
+    const auto& shards = status.sharding->shards;
     bool awaitsOne = false;
-    for (const auto& cluster : base::arrayAt(status, "/geo/clusters")) {
-        if (reportsFlag(cluster, "/inSync")) {
+    for (const auto& cluster : status.geo->clusters) {
+        if (cluster.inSync) {
             continue;
         }
-        const auto number = base::intAt(cluster, "/number");
-        const auto& shards = base::arrayAt(status, "/sharding/shards");
-        if (number == 0 || shards.empty() || std::ranges::any_of(shards, [&](const Json& shard) {
-                return base::intAt(shard, "/cluster") == number;
-            })) {
+        if (cluster.number == 0 || shards.empty() ||
+            std::ranges::contains(shards, std::optional(cluster.number), &api::Shard::cluster)) {
             return false;
         }
         awaitsOne = true;
@@ -332,21 +277,28 @@ bool regionsAwaitOnlyEmptyClusters(const Json& status) {
     return awaitsOne;
 }
 
-Json withCurrentPods(Json status, const std::vector<Json>& children) {
-    for (const auto& needed : kNeededTiers) {
-        const auto ready = readyInWorkloadsOf(needed.name, children);
-        const auto* summary = tierSummaryIn(status, needed.name);
-        if (!ready || summary == nullptr || !summary->is_object()) {
-            continue;
+void updateReadyPods(AppStatus& status, const std::vector<Json>& children) {
+    const auto update = [&](const char* tier, auto& summary) {
+        const auto ready = summary ? readyInWorkloadsOf(tier, children) : std::nullopt;
+        if constexpr (requires { summary->ready; }) {
+            if (ready) {
+                summary.edit().ready = *ready;
+            }
         }
-        if (summary->contains("ready")) {
-            status[needed.name]["ready"] = *ready;
+        if (ready == 0) {
+            markTierWithoutPods(status, tier);
         }
-        if (*ready == 0) {
-            markTierWithoutPods(status, needed.name);
-        }
-    }
-    return status;
+    };
+    update("database", status.database);
+    update("geo", status.geo);
+    update("pooler", status.pooler);
+    update("sharding", status.sharding);
+    update("cache", status.cache);
+    update("queue", status.queue);
+    update("bucket", status.bucket);
+    update("loadBalancer", status.loadBalancer);
+    update("cdn", status.cdn);
+    update("web", status.web);
 }
 
 }  // namespace plan

@@ -6,30 +6,29 @@
 #include <string>
 #include <vector>
 
-#include "base/json_fwd.h"
+#include "api/status/app.h"
 
 namespace plan {
 
-// Sets `startingTiers` and `sets[].starting` in `status`. `app` is the resource with its previous
-// status. They are stored in the status so that an operator restart does not turn an outage into a
-// first start.
-void recordStartingTiers(base::Json& status, const base::Json& app);
+// Sets `startingTiers` and `sets[].starting` in `status`. They are stored in the status so that an
+// operator restart does not turn an outage into a first start.
+void recordStartingTiers(api::AppStatus& status, const api::AppStatus& previous);
 
 // Whether the application is expected to serve. It is not during its first start, in maintenance,
 // while `Recreate` interrupts it, without web pods in the spec, or while it is paused with a tier
 // scaled to zero.
-bool isInService(const base::Json& status);
+bool isInService(const api::AppStatus& status);
 
 // Returns, for each tier that visitors depend on, whether it is down. No tier is down unless the
 // application is in service.
-std::map<std::string, bool> tiersDown(const base::Json& status);
+std::map<std::string, bool> tiersDown(const api::AppStatus& status);
 
 // Whether the regions are out of sync only in clusters without a shard, so that a failover would
 // lose nothing.
-bool regionsAwaitOnlyEmptyClusters(const base::Json& status);
+bool regionsAwaitOnlyEmptyClusters(const api::AppStatus& status);
 
 // Updates the ready counts in a status that no plan is renewing, from the current workloads. A tier
 // without a ready pod is marked as not serving.
-base::Json withCurrentPods(base::Json status, const std::vector<base::Json>& children);
+void updateReadyPods(api::AppStatus& status, const std::vector<base::Json>& children);
 
 }  // namespace plan

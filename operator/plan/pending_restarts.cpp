@@ -42,12 +42,14 @@ PendingRestarts reportPendingRestarts(const api::ScalableApp& app,
     if (now < since + kLongestPending) {
         return {.warning = {}, .requeueAfter = untilAfter(since + kLongestPending, now)};
     }
-    const Warning overdue{.reason = "RestartOverdue",
-                          .message =
-                              "a restart has been pending for more than 30 days, so pods may lack "
-                              "security fixes: " +
-                              restartPendingAdvice(app)};
-    return {.warning = TierWarning{names.front(), overdue}, .requeueAfter = {}};
+    const api::WarningStatus overdue{
+        .tier = names.front(),
+        .reason = "RestartOverdue",
+        .message =
+            "a restart has been pending for more than 30 days, so pods may lack "
+            "security fixes: " +
+            restartPendingAdvice(app)};
+    return {.warning = overdue, .requeueAfter = {}};
 }
 
 std::string restartPendingAdvice(const api::ScalableApp& app) {

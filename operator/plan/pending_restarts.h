@@ -4,7 +4,6 @@
 #include <chrono>
 #include <optional>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "api/condition.h"
@@ -12,11 +11,8 @@
 
 namespace plan {
 
-// The name of a tier, and a warning about that tier.
-using TierWarning = std::pair<std::string, Warning>;
-
 struct PendingRestarts {
-    std::optional<TierWarning> warning;  // set if the restart is overdue
+    std::optional<api::WarningStatus> warning;  // set if the restart is overdue
     std::optional<std::chrono::milliseconds> requeueAfter;
 };
 

@@ -1,7 +1,6 @@
 #include "plan/plan.h"
 
 #include <algorithm>
-#include <iterator>
 #include <set>
 
 #include "api/object.h"
@@ -9,6 +8,7 @@
 #include "plan/common/copy_gate.h"
 #include "plan/common/load_count.h"
 #include "plan/common/load_minimum.h"
+#include "plan/common/merge.h"
 #include "plan/common/names.h"
 #include "plan/common/polls.h"
 #include "plan/common/region.h"
@@ -62,8 +62,8 @@ Json hashed(Json object) {
 }
 
 const Json* find(const Observed& observed, const Json& identity) {
-    auto found = std::find_if(observed.children.begin(), observed.children.end(),
-                              [&](const Json& child) { return sameObject(child, identity); });
+    auto found = std::ranges::find_if(
+        observed.children, [&](const Json& child) { return sameObject(child, identity); });
     return found == observed.children.end() ? nullptr : &*found;
 }
 
@@ -85,9 +85,9 @@ bool isAny(const Json&) {
     return true;
 }
 
-// What of the tier is not in the cluster as it asks for it, the first of it; empty: all is.
-std::string notApplied(const TierIntents& wanted, const Observed& observed,
-                       bool (*counts)(const Json&) = isAny) {
+// Describes the first difference between the tier's intents and the cluster. Returns "" if none.
+std::string firstDifference(const TierIntents& wanted, const Observed& observed,
+                            bool (*counts)(const Json&) = isAny) {
     for (const auto& object : wanted.objects) {
         if (!counts(object)) {
             continue;
@@ -111,9 +111,9 @@ std::string notApplied(const TierIntents& wanted, const Observed& observed,
     return "";
 }
 
-// What pods tell while they are not yet those of the spec is old; what they tell while only a Service
-// is missing, perhaps because it is somebody else's, is not.
-void notAppliedYet(TierState& state, bool podsAreOld) {
+// The cause from pods that do not match the spec yet is outdated. It remains valid if only another
+// object is missing, such as a Service whose name is taken.
+void markAsApplying(TierState& state, bool podsAreOld) {
     state.settled = false;
     state.doing = "Applying";
     // A withdrawal is a decision, not something that the present pods show.
@@ -122,8 +122,8 @@ void notAppliedYet(TierState& state, bool podsAreOld) {
     }
 }
 
-// Pods need a moment to get ready. What they wait for is told once it takes them longer: earlier it
-// would send people to their ports and probes at each rollout.
+// Hides the cause of pods that began to start a moment ago. Reporting it at once would send users to
+// their ports and probes at each rollout.
 void allowForStart(TierState& state, base::WallTime now) {
     constexpr std::chrono::seconds kMoment{5};
     base::WallTime since;
@@ -163,44 +163,32 @@ class Planner {
             if (tier.wanted(app_)) {
                 reports.push_back(planTier(tier));
             } else if (tier.lingering != nullptr) {
-                stay(tier.lingering(app_, observed_));
+                keepChildren(tier.lingering(app_, observed_));
             }
         }
         awaitHeldRelease(reports);
-        excusePassingFailures(app_, observed_, reports);
+        markTemporaryFailures(app_, observed_, reports);
         concludeRecreate(app_, reports);
-        dateProgress(app_, observed_, reports);
+        recordStepStarts(app_, observed_, reports);
         reportHistory(releases_, observed_, reports);
-        stay(releases_.droppedWorkers());
+        keepChildren(releases_.droppedWorkers());
         const bool keepsServers = keepServersInUse(reports);
         findRemovals();
         keepPodsInSight(app_, plan_.removals);
         patchCommonMetadata();
-        std::ranges::move(scratchVolumeAnnotations(observed_),
-                          std::back_inserter(plan_.annotations));
+        append(scratchVolumeAnnotations(observed_), plan_.annotations);
         const auto readiness = readinessPatches(app_, observed_);
         plan_.patches.insert(plan_.patches.begin(), readiness.begin(), readiness.end());
-        if (observes()) {
-            letBe();
+        if (onlyObserves()) {
+            discardChanges();
         }
         retainClaims();
-        auto verdict = judge(app_, reports, undone_, observed_);
-        std::ranges::move(verdict.restartRequests, std::back_inserter(plan_.annotations));
-        plan_.status = std::move(verdict.status);
-        if (app_.platform != api::Platform()) {
-            plan_.status["platform"] = api::platformStatus(app_.platform);
-        }
-        if (observed_.environment.operatorReplicas == 1) {
-            plan_.status["singlePointsOfFailure"].push_back(
-                {{"tier", "operator"},
-                 {"what", "the only replica"},
-                 {"why",
-                  "nothing repairs or scales while it restarts or moves; set `replicas` to 2 or "
-                  "more in the operator's chart"}});
-        }
+        auto verdict = judge(app_, reports, skipped_, observed_);
+        append(std::move(verdict.restartRequests), plan_.annotations);
+        plan_.status = api::toJson(verdict.status);
         plan_.events = std::move(verdict.events);
         plan_.requeueAfter = verdict.requeueAfter;
-        // No event tells that the grace period of a web pod on a lost node is over.
+        // No event shows that the grace period of a web pod on a lost node is over.
         if (releases_.keepsDroppedParts() || keepsServers) {
             sooner(plan_.requeueAfter, std::chrono::seconds(30));
         }
@@ -214,21 +202,18 @@ class Planner {
         report.podsAreSettled = report.state.settled;
         report.causeIsOutdated = !tier.wanted(releases_.candidate());
         report.runsEarlierRelease =
-            report.causeIsOutdated || (releases_.heldBy() != HeldBy::Nothing && runsRelease(tier));
+            report.causeIsOutdated || (releases_.isHeld() && runsRelease(tier));
         allowForStart(report.state, observed_.now);
         warnOfStuckResizes(tier.name, observed_, report.state);
-        std::ranges::move(keptPartWarnings(releases_, tier.name, observed_),
-                          std::back_inserter(report.state.warnings));
-        std::ranges::move(missingConfigWarnings(tier.name, observed_),
-                          std::back_inserter(report.state.warnings));
+        append(keptPartWarnings(releases_, tier.name, observed_), report.state.warnings);
+        append(missingConfigWarnings(tier.name, observed_), report.state.warnings);
         replaceOutdatedClaimTemplates(report);
         if (const auto kept = keptImages_.warnings.find(tier.name);
             kept != keptImages_.warnings.end()) {
             report.state.warnings.push_back(kept->second);
         }
         if (tier.keptImage != nullptr) {
-            std::ranges::move(dataImageAnnotations(observed_, tier.name),
-                              std::back_inserter(plan_.annotations));
+            append(dataImageAnnotations(observed_, tier.name), plan_.annotations);
         }
         if (report.state.pollEvery) {
             plan_.pollEvery[tier.name] = *report.state.pollEvery;
@@ -247,19 +232,19 @@ class Planner {
             refuse(*wanted.problem, report);
             return report;
         }
-        report.restartPending =
-            std::any_of(wanted.objects.begin(), wanted.objects.end(), restartPending);
+        report.restartPending = std::ranges::any_of(wanted.objects, restartPending);
         for (auto& object : wanted.objects) {
             object = completed(std::move(object));
         }
-        auto undone = notApplied(wanted, observed_);
-        report.podsAreApplied = undone.empty() || notApplied(wanted, observed_, hasPods).empty();
-        if (observes()) {
-            leaveUndone(undone);
-            // Whatever its pods do, nobody takes them any further.
-            report.state.doing = undone.empty() ? report.state.doing : kPaused;
-        } else if (!undone.empty()) {
-            notAppliedYet(report.state, !report.podsAreApplied);
+        auto difference = firstDifference(wanted, observed_);
+        report.podsAreApplied =
+            difference.empty() || firstDifference(wanted, observed_, hasPods).empty();
+        if (onlyObserves()) {
+            recordSkipped(difference);
+            // The tier makes no progress, whatever its pods do.
+            report.state.doing = difference.empty() ? report.state.doing : kPaused;
+        } else if (!difference.empty()) {
+            markAsApplying(report.state, !report.podsAreApplied);
         }
         for (auto& object : wanted.objects) {
             plan_.intents.push_back({std::move(object)});
@@ -267,22 +252,20 @@ class Planner {
         for (auto& command : wanted.commands) {
             plan_.commands.emplace_back(std::move(command)).tier = tier.name;
         }
-        plan_.annotations.insert(plan_.annotations.end(), wanted.annotations.begin(),
-                                 wanted.annotations.end());
+        append(std::move(wanted.annotations), plan_.annotations);
         for (auto& patch : wanted.patches) {
             plan_.patches.emplace_back(std::move(patch)).tier = tier.name;
         }
-        if (!observes()) {
-            report.state.events.insert(report.state.events.end(), wanted.events.begin(),
-                                       wanted.events.end());
+        if (!onlyObserves()) {
+            append(std::move(wanted.events), report.state.events);
             sooner(report.state.requeueAfter, wanted.requeueAfter);
             for (const auto* pod : wanted.replaced) {
                 plan_.removals.emplace_back(removalOf(*pod)).leavesPods =
                     base::viewAt(*pod, "/kind") == "StatefulSet";
             }
         }
-        plan_.scales.insert(plan_.scales.end(), wanted.scales.begin(), wanted.scales.end());
-        stay(wanted.staying);
+        append(std::move(wanted.scales), plan_.scales);
+        keepChildren(wanted.staying);
         if (wanted.problemOfPart) {
             refuse(*wanted.problemOfPart, report);
         }
@@ -312,7 +295,7 @@ class Planner {
     void patchCommonMetadata() {
         std::vector<const Json*> others;
         for (const auto& child : observed_.children) {
-            if (base::viewAt(child, "/kind") == "Pod" || !named(child)) {
+            if (base::viewAt(child, "/kind") == "Pod" || !isIntended(child)) {
                 others.push_back(&child);
             }
         }
@@ -340,21 +323,21 @@ class Planner {
         }
         const auto servers = droppedServersInUse(app_, observed_, plan_.intents);
         for (const auto& server : servers) {
-            stay(server.objects);
+            keepChildren(server.objects);
             web->state.warnings.push_back(server.warning);
         }
         return !servers.empty();
     }
 
     void refuse(const Cause& problem, TierReport& report) {
-        keep_.emplace_back(report.tier->name);
+        keptTiers_.emplace_back(report.tier->name);
         // The problem is in the outgoing release, and the spec has already removed that tier.
         if (!report.tier->wanted(releases_.candidate())) {
             return;
         }
         plan_.refusals.push_back(problem.text(report.tier->name));
-        if (observes()) {
-            leaveUndone(plan_.refusals.back());
+        if (onlyObserves()) {
+            recordSkipped(plan_.refusals.back());
         }
         report.isRefused = true;
         report.runsEarlierRelease = false;
@@ -363,40 +346,39 @@ class Planner {
         report.state.settled = false;
     }
 
-    bool observes() const { return app_.management == api::Management::Observe; }
+    bool onlyObserves() const { return app_.management == api::Management::Observe; }
 
-    void leaveUndone(const std::string& what) { undone_ = undone_.empty() ? what : undone_; }
+    void recordSkipped(const std::string& what) { skipped_ = skipped_.empty() ? what : skipped_; }
 
-    // What would be done is known by now, and told; nothing of it is.
-    void letBe() {
+    // Empties the plan of an application that is only observed. The status reports the first change.
+    void discardChanges() {
         if (!plan_.removals.empty()) {
             const auto& removal = plan_.removals.front();
-            leaveUndone(removal.kind + " \"" + removal.name + "\" is no longer in the spec");
+            recordSkipped(removal.kind + " \"" + removal.name + "\" is no longer in the spec");
         }
         auto pollEvery = std::move(plan_.pollEvery);
         plan_ = Plan{};
         plan_.pollEvery = std::move(pollEvery);
     }
 
-    void stay(const std::vector<const Json*>& children) {
+    void keepChildren(const std::vector<const Json*>& children) {
         if (observed_.assumeServing) {
             return;
         }
         staying_.insert(children.begin(), children.end());
     }
 
-    bool named(const Json& child) const {
-        return std::any_of(plan_.intents.begin(), plan_.intents.end(),
-                           [&](const Intent& intent) { return sameObject(intent.object, child); });
+    bool isIntended(const Json& child) const {
+        return std::ranges::any_of(
+            plan_.intents, [&](const Intent& intent) { return sameObject(intent.object, child); });
     }
 
     // Also while the operator only observes: the application may be deleted or scaled meanwhile.
     void retainClaims() {
         for (const auto& child : observed_.children) {
             if (base::viewAt(child, "/kind") == "StatefulSet" && ownedByApp(child, app_) &&
-                !named(child)) {
-                std::ranges::move(retentionPatches(app_, child, observed_),
-                                  std::back_inserter(plan_.patches));
+                !isIntended(child)) {
+                append(retentionPatches(app_, child, observed_), plan_.patches);
             }
         }
     }
@@ -407,9 +389,9 @@ class Planner {
             return;
         }
         if (app_.hold.unrecorded) {
-            keep_ = tiersOfUnrecordedRelease(app_);
+            keptTiers_ = tiersOfUnrecordedRelease(app_);
         }
-        keep_.emplace_back(kReleaseStoreTier);
+        keptTiers_.emplace_back(kReleaseStoreTier);
         if (auto store = releases_.store()) {
             plan_.intents.push_back({completed(std::move(*store))});
         }
@@ -417,8 +399,8 @@ class Planner {
 
     void findRemovals() {
         for (const auto& child : observed_.children) {
-            bool keep = std::find(keep_.begin(), keep_.end(), tierOf(child)) != keep_.end();
-            if (keep || staying_.contains(&child) || !ownedByApp(child, app_) || named(child)) {
+            if (std::ranges::contains(keptTiers_, tierOf(child)) || staying_.contains(&child) ||
+                !ownedByApp(child, app_) || isIntended(child)) {
                 continue;
             }
             if (observed_.assumeServing || retentionPatches(app_, child, observed_).empty()) {
@@ -431,8 +413,8 @@ class Planner {
             });
         });
         // A crash between two removals must leave no Service without its pods.
-        std::stable_partition(plan_.removals.begin(), plan_.removals.end(),
-                              [](const Removal& one) { return one.kind == "Service"; });
+        std::ranges::stable_partition(plan_.removals,
+                                      [](const Removal& one) { return one.kind == "Service"; });
     }
 
     const Releases& releases_;
@@ -441,9 +423,9 @@ class Planner {
     CopyGate gate_;
     const KeptImages& keptImages_;
     Plan plan_;
-    std::string undone_;  // of what is asked for, where the operator only observes
+    std::string skipped_;  // the first change that is skipped because the operator only observes
     std::set<const Json*> staying_;
-    std::vector<std::string> keep_;  // tiers whose objects stay although no intent names them
+    std::vector<std::string> keptTiers_;  // tiers whose objects stay although no intent names them
 };
 
 }  // namespace

@@ -188,9 +188,7 @@ PodCause unanswered(const Json& pod, const Json& status) {
         }
         return {Source::Nowhere,
                 {.reason = "Starting",
-                 .subject = "",
                  .detail = path.empty() ? "waiting for its probe" : detail,
-                 .since = "",
                  .starting = true}};
     }
     Cause cause = causeOf(*failureOf(Source::Probe, "", message), "");
@@ -370,11 +368,7 @@ PodCause starting(const Json& pod) {
             return {Source::Event, causeOf(*failure, message)};
         }
     }
-    Cause out{.reason = "Starting",
-              .subject = "",
-              .detail = awaitedMounts(pod),
-              .since = "",
-              .starting = true};
+    Cause out{.reason = "Starting", .detail = awaitedMounts(pod), .starting = true};
     for (const auto& container : base::arrayAt(pod, "/status/initContainerStatuses")) {
         if (base::at(container, "/state/running") != nullptr &&
             base::boolAt(container, "/ready") != true) {

@@ -7,7 +7,6 @@
 
 #include "api/object.h"
 #include "api/pod.h"
-#include "api/release_entry.h"
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/requeue.h"
@@ -149,13 +148,13 @@ Moment beginOfOwnStep(const api::ScalableApp& app, const Observed& observed, con
 // false once the latest release has served.
 bool awaitsFirstStartOfServer(const api::ScalableApp& app, const Observed& observed,
                               const std::vector<TierReport>& reports) {
-    const auto& history = app.remembered.release.history;
-    if (!history.empty() && !api::releaseServedAt(history.back()).empty()) {
+    const auto& history = app.status.web->releases;
+    if (!history.empty() && history.back().firstServedAt()) {
         return false;
     }
     return std::ranges::any_of(reports, [&](const TierReport& report) {
         const auto& state = report.state;
-        const auto* before = api::findCondition(app.conditions, report.tier->condition);
+        const auto* before = api::findCondition(app.status.conditions, report.tier->condition);
         base::WallTime downSince = observed.now;
         if (report.tier->bindings == nullptr || state.serving ||
             (state.cause && !state.cause->starting) ||
@@ -230,7 +229,7 @@ bool isOfOutdatedServer(const Observed& observed, const TierReport& report, cons
 
 }  // namespace
 
-void excusePassingFailures(const api::ScalableApp& app, const Observed& observed,
+void markTemporaryFailures(const api::ScalableApp& app, const Observed& observed,
                            std::vector<TierReport>& reports) {
     for (auto& report : reports) {
         auto& cause = report.state.cause;
@@ -246,8 +245,8 @@ void excusePassingFailures(const api::ScalableApp& app, const Observed& observed
     }
 }
 
-void dateProgress(const api::ScalableApp& app, const Observed& observed,
-                  std::vector<TierReport>& reports) {
+void recordStepStarts(const api::ScalableApp& app, const Observed& observed,
+                      std::vector<TierReport>& reports) {
     if (std::ranges::all_of(reports, [](const TierReport& one) { return one.state.settled; })) {
         return;
     }

@@ -11,11 +11,11 @@ namespace plan {
 
 // Marks these failures as temporary: a crash while a server starts for the first time, a quota that
 // a terminating pod still fills, and the failure of a server's pod that is about to be replaced.
-void excusePassingFailures(const api::ScalableApp& app, const Observed& observed,
+void markTemporaryFailures(const api::ScalableApp& app, const Observed& observed,
                            std::vector<TierReport>& reports);
 
 // Sets `stepBeganAt` of each tier that is not settled.
-void dateProgress(const api::ScalableApp& app, const Observed& observed,
-                  std::vector<TierReport>& reports);
+void recordStepStarts(const api::ScalableApp& app, const Observed& observed,
+                      std::vector<TierReport>& reports);
 
 }  // namespace plan

@@ -34,7 +34,7 @@ std::optional<base::WallTime> edgesOnlyFrom(const ScalableApp& app, const Observ
     if (letsInEdgesOnly(findChild(observed, "NetworkPolicy", balancerName(app)))) {
         return observed.now;
     }
-    const auto* ready = api::findCondition(app.conditions, "CDNReady");
+    const auto* ready = api::findCondition(app.status.conditions, "CDNReady");
     base::WallTime since;
     bool known = ready != nullptr && ready->status == api::kTrue &&
                  base::parseTime(ready->lastTransitionTime, since);

@@ -3,11 +3,13 @@
 #include <algorithm>
 #include <array>
 #include <chrono>
+#include <format>
 #include <iterator>
 #include <string_view>
 #include <utility>
 
 #include "api/labels.h"
+#include "base/text.h"
 #include "plan/cache/sets.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
@@ -141,12 +143,8 @@ bool refersToSecret(const Json& value) {
 }
 
 std::string selectorOfLogins(const ScalableApp& app) {
-    std::string list;
-    for (const auto tier : kTiersWithLogins) {
-        list.append(list.empty() ? "" : ",").append(tier);
-    }
-    return std::string(api::kAppLabel) + "=" + app.name + "," + api::kTierLabel + " in (" + list +
-           ")";
+    return std::format("{}={},{} in ({})", api::kAppLabel, app.name, api::kTierLabel,
+                       base::join(kTiersWithLogins, ","));
 }
 
 }  // namespace
@@ -170,7 +168,7 @@ std::optional<Plan> adoptOrphans(ScalableApp app, Observed observed,
     // A paused application needs its objects too, or it would record a status without them.
     app.management = api::Management::Manage;
     const Plan trial = planOf(app, observed);
-    const bool isNew = !app.remembered.planned;
+    const bool isNew = !app.status.web;
     Plan out;
     base::WallTime created;
     if (isNew && base::parseTime(app.createdAt, created) &&

@@ -1,7 +1,6 @@
 #include "plan/root_cause.h"
 
 #include <algorithm>
-#include <array>
 #include <chrono>
 #include <cstdlib>
 #include <map>
@@ -153,19 +152,9 @@ int64_t revisionOf(const Json& object) {
                         10);
 }
 
-constexpr std::array<std::pair<const char*, std::string Told::*>, 7> kToldFields{{
-    {"tier", &Told::tier},
-    {"reason", &Told::reason},
-    {"pod", &Told::pod},
-    {"container", &Told::container},
-    {"node", &Told::node},
-    {"message", &Told::cause},
-    {"fix", &Told::fix},
-}};
-
 }  // namespace
 
-Told Cause::told(const std::string& tier) const {
+api::CauseStatus Cause::published(const std::string& tier) const {
     std::string out = tier + (part.empty() ? "" : "/" + part) + ": " + reason;
     if (!subject.empty()) {
         out += " \"" + subject + "\"";
@@ -185,43 +174,21 @@ Told Cause::told(const std::string& tier) const {
         note += (note.empty() ? "since " : ", since ") + since.substr(clock + 1);
     }
     out += note.empty() ? "" : " (" + note + ")";
-    // Of other tiers nobody sets port and path.
-    bool ours = reason != "NotReady" || tier == kWebTier;
+    // The fix for NotReady names the port and the path, which only the web tier lets users set.
+    const bool fixApplies = reason != "NotReady" || tier == kWebTier;
     return {.tier = tier,
             .reason = reason,
             .pod = pod,
             .container = container,
             .node = node,
-            .cause = out,
-            .fix = fix.empty() || !ours ? "" : fixFor(fix, tier),
+            .message = out,
+            .fix = fix.empty() || !fixApplies ? "" : fixFor(fix, tier),
             .permanent = reason == "ImagePullBackOff" ? std::optional(permanent) : std::nullopt};
 }
 
 std::string Cause::text(const std::string& tier) const {
-    const Told parts = told(tier);
-    return parts.cause + (parts.fix.empty() ? "" : "; " + parts.fix);
-}
-
-Json statusOfCause(const Told& told) {
-    auto out = Json::object();
-    for (const auto& [name, member] : kToldFields) {
-        if (!(told.*member).empty()) {
-            out[name] = told.*member;
-        }
-    }
-    if (told.permanent) {
-        out["permanent"] = *told.permanent;
-    }
-    return out;
-}
-
-Told causeInStatus(const Json& fields) {
-    Told out;
-    for (const auto& [name, member] : kToldFields) {
-        out.*member = textAt(fields, std::string("/") + name);
-    }
-    out.permanent = base::boolAt(fields, "/permanent");
-    return out;
+    const api::CauseStatus parts = published(tier);
+    return parts.message + (parts.fix.empty() ? "" : "; " + parts.fix);
 }
 
 Workload workloadOf(const std::string& deployment, const std::vector<const Json*>& children) {

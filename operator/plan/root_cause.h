@@ -12,32 +12,18 @@
 #include <string>
 #include <vector>
 
+#include "api/status/cause.h"
 #include "base/json.h"
 
 namespace plan {
 
-// A cause as the status publishes it, in `rootCause` and `causes`. Any field may be empty.
-struct Told {
-    std::string tier = {};
-    std::string reason = {};
-    std::string pod = {};
-    std::string container = {};
-    std::string node = {};
-    std::string cause = {};  // the condition's message without the fix
-    std::string fix = {};
-    std::optional<bool> permanent = {};  // set only for ImagePullBackOff
-};
-
-base::Json statusOfCause(const Told& told);
-Told causeInStatus(const base::Json& fields);
-
 struct Cause {
-    std::string reason;     // in CamelCase
-    std::string part = {};  // the affected part of the tier, such as a zone; may be empty
-    std::string subject;    // the thing that failed, quoted after the reason; may be empty
-    std::string detail;     // may be empty
-    int64_t pods = 0;       // the number of affected pods; 0 if not about particular pods
-    std::string since;      // an RFC 3339 time; empty if unknown
+    std::string reason;        // in CamelCase
+    std::string part = {};     // the affected part of the tier, such as a zone; may be empty
+    std::string subject = {};  // the thing that failed, quoted after the reason; may be empty
+    std::string detail = {};   // may be empty
+    int64_t pods = 0;          // the number of affected pods; 0 if not about particular pods
+    std::string since = {};    // an RFC 3339 time; empty if unknown
     // Whether no retry by Kubernetes can fix the problem, so that a person or a quota change has
     // to.
     bool needsHelp = false;
@@ -53,7 +39,7 @@ struct Cause {
     std::string node = {};
     bool permanent = false;  // see Failure::permanent
 
-    Told told(const std::string& tier) const;
+    api::CauseStatus published(const std::string& tier) const;
     std::string text(const std::string& tier) const;
 };
 

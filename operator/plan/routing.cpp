@@ -120,16 +120,16 @@ bool leadsTo(const ScalableApp& app, const Observed& observed, const std::string
     return entryOf(app, observed) == tier || entryAt(observed, originName(app)) == tier;
 }
 
-bool concernsGateway(const ScalableApp& app, const Json& object) {
+bool concernsGateway(const ScalableApp& app) {
     return app.loadBalancer.exposure == api::Exposure::Gateway ||
-           base::stringAt(object, "/status/exposure/type") == "Gateway";
+           app.status.exposure->type == api::EntryPointType::Gateway;
 }
 
 const std::string& tlsSecretOf(const ScalableApp& app) {
     return app.loadBalancer.tlsSecretName;
 }
 
-void annotateWayIn(const ScalableApp& app, Json& object) {
+void annotateExposure(const ScalableApp& app, Json& object) {
     for (const auto& annotation : app.loadBalancer.annotations) {
         object["metadata"]["annotations"][annotation.name] = annotation.value;
     }
@@ -146,7 +146,7 @@ Json publicService(const ScalableApp& app, const Observed& observed) {
     }
     if (app.loadBalancer.exposure == api::Exposure::LoadBalancer ||
         app.loadBalancer.exposure == api::Exposure::ClusterIP) {
-        annotateWayIn(app, out);
+        annotateExposure(app, out);
     }
     if (app.loadBalancer.nodePort) {
         out["spec"]["type"] = "NodePort";
@@ -167,17 +167,17 @@ Json originService(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
-std::optional<base::WallTime> webAskedUntil(const ScalableApp& app, const Observed& observed) {
-    return balancersAskUntil(app, observed);
+std::optional<base::WallTime> webTrafficEndsAt(const ScalableApp& app, const Observed& observed) {
+    return balancersDrainUntil(app, observed);
 }
 
 bool balancersAreReplaced(const ScalableApp& app, const Observed& observed) {
-    return webAskedUntil(app, observed) ||
+    return webTrafficEndsAt(app, observed) ||
            (app.hasLoadBalancerTier() && balancersRollOut(app, observed));
 }
 
 bool mayLeave(const ScalableApp& app, const Observed& observed, const Handover& handover) {
-    if (!handover.covered || webAskedUntil(app, observed)) {
+    if (!handover.covered || webTrafficEndsAt(app, observed)) {
         return false;
     }
     if (!leadsTo(app, observed, kBalancerTier)) {

@@ -34,13 +34,13 @@ std::string innerEntryOf(const api::ScalableApp& app, const Observed& observed);
 bool leadsTo(const api::ScalableApp& app, const Observed& observed, const std::string& tier);
 
 // Whether the spec asks for a Gateway, or an earlier spec did and its objects have to be removed.
-bool concernsGateway(const api::ScalableApp& app, const base::Json& object);
+bool concernsGateway(const api::ScalableApp& app);
 
 // Returns the name of the Secret with the public TLS certificate, or "" if there is none.
 const std::string& tlsSecretOf(const api::ScalableApp& app);
 
 // Puts `loadBalancer.annotations` on the object that exposes the application, such as a Gateway.
-void annotateWayIn(const api::ScalableApp& app, base::Json& object);
+void annotateExposure(const api::ScalableApp& app, base::Json& object);
 
 base::Json publicService(const api::ScalableApp& app, const Observed& observed);
 
@@ -49,7 +49,8 @@ base::Json originService(const api::ScalableApp& app, const Observed& observed);
 
 // Returns until when terminating load balancers, which get no more updates, may send requests to
 // web pods. Returns nothing if there are no such load balancers.
-std::optional<base::WallTime> webAskedUntil(const api::ScalableApp& app, const Observed& observed);
+std::optional<base::WallTime> webTrafficEndsAt(const api::ScalableApp& app,
+                                               const Observed& observed);
 
 // Whether a load balancer pod is terminating, or will be once their rollout reaches it.
 bool balancersAreReplaced(const api::ScalableApp& app, const Observed& observed);

@@ -2,10 +2,11 @@
 
 #include <algorithm>
 #include <array>
-#include <boost/algorithm/string/join.hpp>
+#include <format>
 #include <map>
 #include <set>
 
+#include "base/text.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
@@ -13,7 +14,6 @@
 #include "plan/common/rollout.h"
 #include "plan/database/names.h"
 #include "plan/stateful/kept_template.h"
-#include "plan/stateful/operation.h"
 
 namespace plan {
 namespace {
@@ -48,12 +48,9 @@ bool isServerReport(const TierReport& report) {
 
 bool hasRunningBackup(const TierReport& report) {
     const auto& summary = report.state.summary;
-    if (report.tier->name == std::string_view(kBackupTier)) {
-        return summary.contains("running") || base::at(summary, "/files/running") != nullptr;
-    }
-    return std::ranges::any_of(base::arrayAt(summary, "/clusters"), [](const Json& cluster) {
-        return base::at(cluster, "/backup/running") != nullptr;
-    });
+    return summary.backup->running || summary.backup->files->running ||
+           std::ranges::any_of(summary.sharding->clusters,
+                               [](const auto& cluster) { return cluster.backup->running; });
 }
 
 // A tier that lacks a safety fix.
@@ -71,7 +68,7 @@ class SafetyRestart {
           reports_(reports),
           observed_(observed),
           conditions_(conditions),
-          recorded_(api::findCondition(app.conditions, kSafetyFixPending)) {
+          recorded_(api::findCondition(app.status.conditions, kSafetyFixPending)) {
         if (recorded_ != nullptr) {
             base::parseTime(recorded_->lastTransitionTime, began_);
         }
@@ -237,7 +234,7 @@ class SafetyRestart {
             having("Paused", api::kTrue) == nullptr && !isOverdue(requested)) {
             out_.requeueAfter = std::chrono::seconds(30);
             record(kSafetyRestartRunning,
-                   "restarting for a safety fix: " + boost::algorithm::join(names, ", "));
+                   "restarting for a safety fix: " + base::join(names, ", "));
             return;
         }
         const auto message =
@@ -245,8 +242,9 @@ class SafetyRestart {
             "until this one has recovered; for the cause: kubectl scalableapp status " +
             app_.name + " -n " + app_.namespace_;
         record(kSafetyRestartFailed, message);
-        out_.warning = {names.empty() ? "web" : *names.begin(),
-                        {.reason = kSafetyRestartFailed, .message = message}};
+        out_.warning = {.tier = names.empty() ? "web" : *names.begin(),
+                        .reason = kSafetyRestartFailed,
+                        .message = message};
         if (!was(kSafetyRestartFailed)) {
             addEvent(true, kSafetyRestartFailed, message);
         }
@@ -270,9 +268,8 @@ class SafetyRestart {
                 return "a backup is running";
             }
             for (const auto& operation : report.state.operations) {
-                if (const auto step = base::viewAt(operation, "/step");
-                    step != kSucceeded && step != kFailed) {
-                    return "the operation " + base::textAt(operation, "/kind") + " is running";
+                if (operation.running()) {
+                    return std::format("the operation {} is running", api::word(operation.kind));
                 }
             }
         }
@@ -293,8 +290,8 @@ class SafetyRestart {
             names.push_back(tier.name);
             harms.insert(tier.harms.begin(), tier.harms.end());
         }
-        const auto lacking = boost::algorithm::join(names, ", ") + ": a safety fix is missing (" +
-                             boost::algorithm::join(harms, "; ") + "). ";
+        const auto lacking = base::join(names, ", ") + ": a safety fix is missing (" +
+                             base::join(harms, "; ") + "). ";
         const auto byHand = "; to restart now: " + restartPendingAdvice(app_);
         const auto turn = observed_.environment.restartTurn;
         if (turn == RestartTurn::Manual) {

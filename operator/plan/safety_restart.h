@@ -32,7 +32,7 @@ const std::vector<SafetyFix>& safetyFixes();
 
 struct SafetyRestartStep {
     std::vector<AnnotationPatch> requests = {};
-    std::optional<TierWarning> warning = {};
+    std::optional<api::WarningStatus> warning = {};
     std::vector<EventIntent> events = {};
     std::optional<std::chrono::milliseconds> requeueAfter = {};
 };

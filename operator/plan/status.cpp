@@ -1,8 +1,12 @@
 #include "plan/status.h"
 
 #include <algorithm>
-#include <iterator>
+#include <array>
+#include <format>
+#include <set>
 
+#include "base/text.h"
+#include "plan/common/merge.h"
 #include "plan/common/requeue.h"
 #include "plan/older_servers.h"
 #include "plan/pending_restarts.h"
@@ -14,20 +18,18 @@
 namespace plan {
 namespace {
 
-using api::Condition;
 using api::ScalableApp;
-using base::Json;
 
-// What is told about the app as a whole: the first tier that is not well.
+// A tier that is unsettled or has a cause. The most important one explains the application's state.
 struct Trouble {
     const Tier* tier = nullptr;
     std::string reason;
     std::string message;
-    std::string since;  // of its cause; empty: not known
+    std::string since;  // when the cause began; empty if unknown
     bool needsHelp = false;
-    bool known = false;    // a cause beyond "it is on its way"
-    bool serving = false;  // it hurts nobody yet: the autoscaler cannot add pods
-    Told told;             // the message as fields
+    bool known = false;      // the cause is more than a normal start
+    bool harmless = false;   // the tier is settled, as when only its autoscaler cannot add pods
+    api::CauseStatus cause;  // the message as separate fields
     std::optional<base::WallTime> stepBeganAt;
 };
 
@@ -37,11 +39,11 @@ Trouble troubleOf(const TierReport& report) {
     out.tier = report.tier;
     out.reason = state.doing.empty() ? "WaitingForPods" : state.doing;
     out.message = std::string(report.tier->name) + ": " + state.progress;
-    out.serving = state.settled;
+    out.harmless = state.settled;
     out.stepBeganAt = report.stepBeganAt;
-    out.told = {.tier = report.tier->name, .reason = out.reason, .cause = out.message};
+    out.cause = {.tier = report.tier->name, .reason = out.reason, .message = out.message};
     if (state.cause) {
-        out.told = state.cause->told(report.tier->name);
+        out.cause = state.cause->published(report.tier->name);
         out.known = !state.cause->starting;
         out.needsHelp = state.cause->needsHelp && !report.causeIsOutdated;
         out.message = state.cause->text(report.tier->name);
@@ -57,9 +59,9 @@ bool isTrouble(const TierState& state) {
     return !state.settled || (state.cause && !state.cause->starting);
 }
 
-// Zero pods are a wish: nothing is left to do, although nothing serves. Who waits for the
-// application waits no longer, as for a Deployment of none.
-bool atRest(const Trouble& trouble) {
+// Whether the spec asks for zero pods. Nothing serves, but the application counts as ready, like a
+// Deployment without replicas.
+bool isScaledToZero(const Trouble& trouble) {
     return trouble.reason == kScaledToZero;
 }
 
@@ -73,8 +75,34 @@ bool worksInBackground(const TierState& state) {
            (!state.cause || state.cause->starting);
 }
 
-// A tier that hurts before one that does not, a known cause before an unknown one: what is in front
-// of no pods waits for nothing but them.
+bool isHarmful(const Trouble& trouble) {
+    return !trouble.harmless;
+}
+
+bool needsHelp(const Trouble& trouble) {
+    return trouble.needsHelp;
+}
+
+bool isExplained(const Trouble& trouble) {
+    return trouble.known || isScaledToZero(trouble);
+}
+
+bool isWithdrawal(const Trouble& trouble) {
+    return trouble.reason == kReleaseWithdrawn;
+}
+
+// A withdrawal is no outage. It may last for days while the previous release serves.
+bool isDiagnosedOutage(const Trouble& trouble) {
+    return isHarmful(trouble) && !isWithdrawal(trouble) &&
+           (needsHelp(trouble) || isExplained(trouble));
+}
+
+// The rules that rank troubles, most important first. Each rule decides between the troubles that
+// the earlier rules left tied. The order of the tiers decides last.
+constexpr std::array kRankingRules{isDiagnosedOutage, isWithdrawal, isHarmful, needsHelp,
+                                   isExplained};
+
+// Returns the most important trouble. `ofThisGeneration` skips tiers to which no deadline applies.
 std::optional<Trouble> worst(const std::vector<TierReport>& reports, bool ofThisGeneration) {
     std::vector<Trouble> all;
     for (const auto& report : reports) {
@@ -87,31 +115,27 @@ std::optional<Trouble> worst(const std::vector<TierReport>& reports, bool ofThis
         return std::nullopt;
     }
     // Zero web pods explain why a tier in front of them waits, and no other tier's trouble.
-    if (std::ranges::any_of(all, atRest) && std::ranges::any_of(all, [](const Trouble& trouble) {
-            return !trouble.serving && !atRest(trouble) && !isInFront(*trouble.tier);
+    if (std::ranges::any_of(all, isScaledToZero) &&
+        std::ranges::any_of(all, [](const Trouble& trouble) {
+            return !trouble.harmless && !isScaledToZero(trouble) && !isInFront(*trouble.tier);
         })) {
         std::erase_if(all, [](const Trouble& trouble) {
-            return atRest(trouble) || isInFront(*trouble.tier);
+            return isScaledToZero(trouble) || isInFront(*trouble.tier);
         });
     }
-    auto weight = [](const Trouble& trouble) {
-        // It may last for days while the previous release serves, and must not hide an outage.
-        if (trouble.reason == kReleaseWithdrawn) {
-            return 9;
+    for (const auto rule : kRankingRules) {
+        if (std::ranges::any_of(all, rule)) {
+            std::erase_if(all, [&](const Trouble& trouble) { return !rule(trouble); });
         }
-        return (trouble.serving ? 0 : 8) + (trouble.needsHelp ? 4 : 0) +
-               (trouble.known || atRest(trouble) ? 2 : 0);
-    };
-    return *std::max_element(all.begin(), all.end(), [&](const Trouble& a, const Trouble& b) {
-        return weight(a) < weight(b);
-    });
+    }
+    return all.front();
 }
 
 constexpr const char* kChaosRunning = "ChaosRunning";
 constexpr const char* kDeadlineReason = "ProgressDeadlineExceeded";
 
-// True, and said of the spec as it is now.
-bool stands(const api::Condition* condition, const ScalableApp& app) {
+// Whether the condition is True for the current generation.
+bool isCurrentlyTrue(const api::Condition* condition, const ScalableApp& app) {
     return condition != nullptr && condition->status == api::kTrue &&
            condition->observedGeneration == app.generation;
 }
@@ -123,22 +147,22 @@ bool hasNoDeadline(const std::string& reason) {
 
 base::WallTime beginInConditions(const ScalableApp& app, base::WallTime now) {
     base::WallTime begin = now;
-    const auto* reconciling = api::findCondition(app.conditions, "Reconciling");
-    if (stands(reconciling, app) && !hasNoDeadline(reconciling->reason) &&
+    const auto* reconciling = api::findCondition(app.status.conditions, "Reconciling");
+    if (isCurrentlyTrue(reconciling, app) && !hasNoDeadline(reconciling->reason) &&
         base::parseTime(reconciling->lastTransitionTime, begin)) {
         return begin;
     }
-    // It began a deadline before it stalled, where that is why it stalled: a cause that stalled at
-    // once and is gone has left a fresh deadline.
-    const auto* stalled = api::findCondition(app.conditions, "Stalled");
-    if (stands(stalled, app) && stalled->reason == kDeadlineReason &&
+    // If the deadline caused the stall, the step began one deadline earlier. A cause that stalled at
+    // once and has disappeared leaves a fresh deadline.
+    const auto* stalled = api::findCondition(app.status.conditions, "Stalled");
+    if (isCurrentlyTrue(stalled, app) && stalled->reason == kDeadlineReason &&
         base::parseTime(stalled->lastTransitionTime, begin)) {
         return begin - std::chrono::seconds(app.progressDeadlineSeconds);
     }
     return now;
 }
 
-// When the present step began: its cause's own time, else the last progress.
+// Returns when the current step began: the time of its cause, or otherwise of the last progress.
 base::WallTime beginOf(const ScalableApp& app, const Trouble& trouble, base::WallTime now) {
     if (base::WallTime since; base::parseTime(trouble.since, since)) {
         return since;
@@ -147,65 +171,65 @@ base::WallTime beginOf(const ScalableApp& app, const Trouble& trouble, base::Wal
     return std::max(begin, trouble.stepBeganAt.value_or(begin));
 }
 
+// Writes the conditions, the root cause and their events into a Verdict.
 class Judge {
   public:
-    Judge(const ScalableApp& app, const std::string& undone, base::WallTime now)
-        : app_(app), undone_(undone), now_(now), conditions_(app.conditions) {}
+    Judge(const ScalableApp& app, const std::string& skipped, base::WallTime now, Verdict& out)
+        : app_(app), skipped_(skipped), now_(now), out_(out), conditions_(out.status.conditions) {}
 
-    // `olderServers`: the result of stepsForOlderServers().
-    void judge(const std::vector<TierReport>& reports, const std::string& olderServers) {
+    // `olderServers` is the result of stepsForOlderServers().
+    void judge(const std::vector<TierReport>& reports, const std::string& olderServers,
+               const std::optional<ChaosRun>& chaos) {
+        conditions_ = app_.status.conditions;
+        for (const auto& report : reports) {
+            append(report.state.events, out_.events);
+        }
         if (olderServers.empty()) {
             judgeWhole(reports);
         } else {
             refuseOlderServers(olderServers);
         }
-        std::vector<EventIntent> ofTiers;
         for (const auto& report : reports) {
             setTier(report);
-            ofTiers.insert(ofTiers.end(), report.state.events.begin(), report.state.events.end());
         }
-        events_.insert(events_.begin(), ofTiers.begin(), ofTiers.end());
+        setChaosRunning(chaos);
     }
 
-    const api::Conditions& conditions() const { return conditions_; }
-    const Json& rootCause() const { return rootCause_; }  // null while Ready
-    const std::vector<EventIntent>& events() const { return events_; }
-    std::optional<std::chrono::milliseconds> requeueAfter() const { return lookAgain_; }
-
   private:
-    // Unlike a pause, this state is nobody's wish, so the application is also Stalled.
+    // Unlike a pause, this state is not intended, so the application is also Stalled.
     void refuseOlderServers(const std::string& steps) {
         set("Ready", false, kServersTooOld, steps);
         api::removeCondition(conditions_, "Reconciling");
         set("Stalled", true, kServersTooOld, steps);
         set(kPaused, true, kServersTooOld, steps);
-        rootCause_ = statusOfCause({.reason = kServersTooOld, .cause = steps});
+        out_.status.rootCause.edit() = {.reason = kServersTooOld, .message = steps};
     }
 
     void judgeWhole(const std::vector<TierReport>& reports) {
         auto trouble = worst(reports, false);
         auto own = worst(reports, true);
-        own = own && !own->serving && !atRest(*own) ? own : trouble;
-        bool ready = undone_.empty() && (!trouble || trouble->serving || atRest(*trouble));
-        if (undone_.empty()) {
+        own = own && !own->harmless && !isScaledToZero(*own) ? own : trouble;
+        bool ready =
+            skipped_.empty() && (!trouble || trouble->harmless || isScaledToZero(*trouble));
+        if (skipped_.empty()) {
             if (!ready) {
                 restartDeadlineAfterTest(*own);
                 if (!awaitsOwnTimeout(reports, *own)) {
                     decideStalled(*own);
                 }
-                rootCause_ = statusOfCause(trouble->told);
+                out_.status.rootCause = trouble->cause;
             }
-            bool plain = !trouble || trouble->serving;
+            bool plain = !trouble || trouble->harmless;
             set("Ready", ready, plain ? "Ready" : trouble->reason, readyMessage(reports, trouble));
-            only("Reconciling", !ready && !stalled_, own);
+            setOrRemove("Reconciling", !ready && !stalled_, own);
         } else {
             set("Ready", false, kPaused, pausedMessage(trouble));
-            rootCause_ = statusOfCause({.reason = kPaused, .cause = pausedMessage(trouble)});
-            only("Reconciling", false, trouble);
+            out_.status.rootCause.edit() = {.reason = kPaused, .message = pausedMessage(trouble)};
+            setOrRemove("Reconciling", false, trouble);
         }
-        only("Stalled", stalled_, own);
+        setOrRemove("Stalled", stalled_, own);
         setPaused();
-        tell(ready, trouble);
+        addEvents(ready, trouble);
     }
 
     void set(const char* type, bool value, const std::string& reason, const std::string& message) {
@@ -224,7 +248,7 @@ class Judge {
                           now_);
     }
 
-    void only(const char* type, bool value, const std::optional<Trouble>& trouble) {
+    void setOrRemove(const char* type, bool value, const std::optional<Trouble>& trouble) {
         const auto* before = api::findCondition(conditions_, type);
         if (before != nullptr && (!value || before->observedGeneration != app_.generation)) {
             api::removeCondition(conditions_, type);
@@ -258,7 +282,7 @@ class Judge {
             api::removeCondition(conditions_, "Reconciling");
             restart = now_ + half;
         }
-        lookAgain_ = untilAfter(restart, now_);
+        out_.requeueAfter = untilAfter(restart, now_);
         return true;
     }
 
@@ -276,7 +300,7 @@ class Judge {
             stalled_ = true;
             deadlineOver_ = true;
         } else {
-            lookAgain_ = untilAfter(deadline, now_);
+            out_.requeueAfter = untilAfter(deadline, now_);
         }
     }
 
@@ -285,19 +309,16 @@ class Judge {
         if (trouble) {
             return trouble->message;
         }
-        std::string out;
-        for (const auto& report : reports) {
-            out += (out.empty() ? "" : "; ") + std::string(report.tier->name) + ": " +
-                   report.state.progress;
-        }
-        return out;
+        return base::join(reports, "; ", [](const TierReport& report) {
+            return std::format("{}: {}", report.tier->name, report.state.progress);
+        });
     }
 
     std::string pausedMessage(const std::optional<Trouble>& trouble) const {
-        std::string out = "the operator only observes: " + undone_ +
+        std::string out = "the operator only observes: " + skipped_ +
                           "; to continue: kubectl scalableapp resume " + app_.name + " -n " +
                           app_.namespace_ + " (or `management: Manage`)";
-        bool more = trouble && trouble->known && trouble->message != undone_;
+        bool more = trouble && trouble->known && trouble->message != skipped_;
         return more ? out + "; meanwhile " + trouble->message : out;
     }
 
@@ -310,16 +331,26 @@ class Judge {
         }
     }
 
+    void setChaosRunning(const std::optional<ChaosRun>& chaos) {
+        if (chaos) {
+            set(kChaosRunning, true, chaos->fault,
+                std::format("ChaosRun {0} is testing it; to abort: kubectl scalableapp chaos abort "
+                            "{0} -n {1}",
+                            chaos->name, app_.namespace_));
+            sooner(out_.requeueAfter, untilAfter(chaos->mustEndBy, now_));
+        } else {
+            api::removeCondition(conditions_, kChaosRunning);
+        }
+    }
+
     void setTier(const TierReport& report) {
         const auto& state = report.state;
-        std::string reason = state.serving ? "Serving" : "WaitingForPods";
-        std::string message = state.progress;
-        if (!state.serving) {
-            Trouble trouble = troubleOf(report);
-            reason = trouble.reason;
-            message = trouble.message;
+        if (state.serving) {
+            set(report.tier->condition, true, "Serving", state.progress);
+        } else {
+            const Trouble trouble = troubleOf(report);
+            set(report.tier->condition, false, trouble.reason, trouble.message);
         }
-        set(report.tier->condition, state.serving, reason, message);
         for (const auto& extra : state.conditions) {
             const char* status = extra.value ? api::kTrue : api::kFalse;
             set(extra.type.c_str(), extra.unknown ? api::kUnknown : status, extra.reason,
@@ -327,179 +358,142 @@ class Judge {
         }
     }
 
-    // Only what changed since the last status is worth an event.
-    void tell(bool ready, const std::optional<Trouble>& trouble) {
-        const auto* before = api::findCondition(app_.conditions, "Ready");
+    // Adds an event for each change since the last status.
+    void addEvents(bool ready, const std::optional<Trouble>& trouble) {
+        const auto* before = api::findCondition(app_.status.conditions, "Ready");
         bool wasReady = before != nullptr && before->status == api::kTrue;
+        const auto add = [&](bool warning, const std::string& reason, const std::string& note) {
+            out_.events.push_back(
+                {.warning = warning, .reason = reason, .action = "Reconcile", .note = note});
+        };
         if (ready && !wasReady) {
-            events_.push_back({.warning = false,
-                               .reason = "Ready",
-                               .action = "Reconcile",
-                               .note = api::findCondition(conditions_, "Ready")->message});
+            add(false, "Ready", api::findCondition(conditions_, "Ready")->message);
         }
-        if (undone_.empty() && trouble && trouble->known && !trouble->serving &&
+        if (skipped_.empty() && trouble && trouble->known && !trouble->harmless &&
             (before == nullptr || before->reason != trouble->reason)) {
-            events_.push_back({.warning = true,
-                               .reason = trouble->reason,
-                               .action = "Reconcile",
-                               .note = trouble->message});
+            add(true, trouble->reason, trouble->message);
         }
-        if (deadlineOver_ && api::findCondition(app_.conditions, "Stalled") == nullptr) {
-            events_.push_back({.warning = true,
-                               .reason = kDeadlineReason,
-                               .action = "Reconcile",
-                               .note = api::findCondition(conditions_, "Stalled")->message});
+        if (deadlineOver_ && api::findCondition(app_.status.conditions, "Stalled") == nullptr) {
+            add(true, kDeadlineReason, api::findCondition(conditions_, "Stalled")->message);
         }
     }
 
     const ScalableApp& app_;
-    const std::string& undone_;
+    const std::string& skipped_;
     base::WallTime now_;
-    api::Conditions conditions_;
-    Json rootCause_;
-    std::vector<EventIntent> events_;
-    std::optional<std::chrono::milliseconds> lookAgain_;
+    Verdict& out_;
+    api::Conditions& conditions_;
     bool stalled_ = false;
     bool deadlineOver_ = false;
 };
 
-bool sets(const TierState& state, const char* type) {
-    return std::any_of(state.conditions.begin(), state.conditions.end(),
-                       [&](const ExtraCondition& extra) { return extra.type == type; });
-}
-
-// Conditions of tiers that are no longer asked for go with them.
+// Removes the conditions that a tier no longer sets, and those of tiers that have left the spec.
 void dropOldTiers(api::Conditions& conditions, const std::vector<TierReport>& reports) {
     for (const auto& tier : tiers()) {
-        auto report = std::find_if(reports.begin(), reports.end(),
-                                   [&](const TierReport& one) { return one.tier == &tier; });
+        const auto report = std::ranges::find(reports, &tier, &TierReport::tier);
         if (report == reports.end()) {
             api::removeCondition(conditions, tier.condition);
         }
         for (const char* type : tier.alsoSets) {
-            if (report == reports.end() || !sets(report->state, type)) {
+            if (report == reports.end() ||
+                !std::ranges::contains(report->state.conditions, type, &ExtraCondition::type)) {
                 api::removeCondition(conditions, type);
             }
         }
     }
 }
 
-// The order in which people read them, whatever became of them before.
+// Puts the conditions of the whole application first, because people read them first.
 void sortConditions(api::Conditions& conditions) {
     static const std::vector<std::string> kFirst{"Ready", "Reconciling", "Stalled", kPaused};
-    std::stable_sort(conditions.begin(), conditions.end(),
-                     [](const Condition& a, const Condition& b) {
-                         auto rank = [](const Condition& condition) {
-                             return std::find(kFirst.begin(), kFirst.end(), condition.type);
-                         };
-                         return rank(a) < rank(b);
-                     });
+    std::ranges::stable_sort(conditions, {}, [](const api::Condition& condition) {
+        return std::ranges::find(kFirst, condition.type);
+    });
 }
 
-void putWarning(Json& status, const std::string& tier, const Warning& warning) {
-    if (status["warnings"].size() < kMostWarnings) {
-        status["warnings"].push_back(
-            {{"tier", tier}, {"reason", warning.reason}, {"message", warning.message}});
-        if (!warning.pod.empty()) {
-            status["warnings"].back()["pod"] = warning.pod;
-        }
-    }
+void addWarning(api::AppStatus& status, const std::string& tier, const Warning& warning) {
+    status.warnings.push_back(
+        {.tier = tier, .reason = warning.reason, .message = warning.message, .pod = warning.pod});
 }
 
-void putTier(Json& status, const TierReport& report) {
+void addTier(api::AppStatus& status, const TierReport& report) {
     const auto& state = report.state;
-    status[report.tier->name] = state.summary;
+    status.merge(state.summary);
     if (!state.serving && state.cause) {
-        status["causes"].push_back(statusOfCause(state.cause->told(report.tier->name)));
+        status.causes.push_back(state.cause->published(report.tier->name));
     }
-    for (const auto& set : state.sets) {
-        status["sets"].push_back(set);
-    }
-    for (const auto& operation : state.operations) {
-        status["operations"].push_back(operation);
-    }
-    for (const auto& point : state.singlePoints) {
-        status["singlePointsOfFailure"].push_back(
-            {{"tier", point.tier}, {"what", point.what}, {"why", point.why}});
-    }
+    append(state.sets, status.sets);
+    append(state.operations, status.operations);
+    append(state.singlePoints, status.singlePointsOfFailure);
+    append(state.endpoints, status.endpoints);
     for (const auto& warning : state.warnings) {
-        putWarning(status, report.tier->name, warning);
+        addWarning(status, report.tier->name, warning);
     }
-    for (const auto& endpoint : state.endpoints) {
-        status["endpoints"].push_back({{"name", endpoint.name}, {"address", endpoint.address}});
-    }
-    if (!state.effective.is_null()) {
-        status["effective"][report.tier->name] = state.effective;
-    }
-}
-
-void tellOfChaos(api::Conditions& conditions, const ScalableApp& app,
-                 const std::optional<ChaosRun>& chaos, base::WallTime now) {
-    if (!chaos) {
-        api::removeCondition(conditions, kChaosRunning);
-        return;
-    }
-    api::setCondition(conditions,
-                      {.type = kChaosRunning,
-                       .status = api::kTrue,
-                       .reason = chaos->fault,
-                       .message = "ChaosRun " + chaos->name +
-                                  " is testing it; to abort: kubectl scalableapp chaos abort " +
-                                  chaos->name + " -n " + app.namespace_,
-                       .observedGeneration = app.generation,
-                       .lastTransitionTime = ""},
-                      now);
 }
 
 }  // namespace
 
+void limitWarnings(std::vector<api::WarningStatus>& warnings) {
+    std::set<std::string> unlisted;  // the reasons that have no warning in the result yet
+    for (const auto& warning : warnings) {
+        unlisted.insert(warning.reason);
+    }
+    std::vector<api::WarningStatus> kept;
+    for (auto& warning : warnings) {
+        const size_t reserved = unlisted.erase(warning.reason) > 0 ? 0 : unlisted.size();
+        if (kept.size() + reserved < api::kMostWarnings) {
+            kept.push_back(std::move(warning));
+        }
+    }
+    warnings = std::move(kept);
+}
+
 Verdict judge(const ScalableApp& app, const std::vector<TierReport>& reports,
-              const std::string& undone, const Observed& observed) {
-    const auto now = observed.now;
-    const auto& chaos = observed.chaos;
-    Judge judge(app, undone, now);
+              const std::string& skipped, const Observed& observed) {
+    Verdict out;
+    auto& status = out.status;
+    status.observedGeneration = app.generation;
+    status.stage = stageOf(app);
     // planApp() has already searched a managed application, and found no older servers.
     const bool mayHaveOlderServers = app.management == api::Management::Observe;
-    judge.judge(reports, mayHaveOlderServers ? stepsForOlderServers(app, observed.children) : "");
-    auto conditions = judge.conditions();
-    dropOldTiers(conditions, reports);
-    tellOfChaos(conditions, app, chaos, now);
-    auto pending = reportPendingRestarts(app, reports, now, conditions);
-    auto safety = stepSafetyRestart(app, reports, observed, conditions);
-    sortConditions(conditions);
-    Verdict out;
-    out.restartRequests = std::move(safety.requests);
-    out.status = {{"observedGeneration", app.generation},
-                  {"stage", stageOf(app)},
-                  {"conditions", api::toJson(conditions)}};
-    if (!judge.rootCause().is_null()) {
-        out.status["rootCause"] = judge.rootCause();
-    }
+    Judge(app, skipped, observed.now, out)
+        .judge(reports, mayHaveOlderServers ? stepsForOlderServers(app, observed.children) : "",
+               observed.chaos);
+    dropOldTiers(status.conditions, reports);
+    const auto pending = reportPendingRestarts(app, reports, observed.now, status.conditions);
+    auto safety = stepSafetyRestart(app, reports, observed, status.conditions);
+    sortConditions(status.conditions);
     for (const auto& warning : {safety.warning, pending.warning}) {
         if (warning) {
-            putWarning(out.status, warning->first, warning->second);
+            status.warnings.push_back(*warning);
         }
     }
     for (const auto& report : reports) {
-        putTier(out.status, report);
+        addTier(status, report);
+        sooner(out.requeueAfter, report.state.requeueAfter);
     }
     for (const auto& mistake : wiringMistakes(app.candidate())) {
         // A copy that waits for its data has neither these tiers nor all its variables.
-        if (out.status.contains(mistake.tier)) {
-            putWarning(out.status, mistake.tier, mistake.warning);
+        if (std::ranges::contains(reports, mistake.tier,
+                                  [](const TierReport& one) { return one.tier->name; })) {
+            addWarning(status, mistake.tier, mistake.warning);
         }
     }
-    out.events = judge.events();
-    std::ranges::move(safety.events, std::back_inserter(out.events));
-    out.requeueAfter = judge.requeueAfter();
-    for (const auto& report : reports) {
-        sooner(out.requeueAfter, report.state.requeueAfter);
+    limitWarnings(status.warnings);
+    if (app.platform != api::Platform()) {
+        status.platform = api::platformStatus(app.platform);
     }
+    if (observed.environment.operatorReplicas == 1) {
+        status.singlePointsOfFailure.push_back(
+            {.tier = "operator",
+             .what = "the only replica",
+             .why = "nothing repairs or scales while it restarts or moves; set `replicas` to 2 or "
+                    "more in the operator's chart"});
+    }
+    out.restartRequests = std::move(safety.requests);
+    append(std::move(safety.events), out.events);
     sooner(out.requeueAfter, pending.requeueAfter);
     sooner(out.requeueAfter, safety.requeueAfter);
-    if (chaos) {
-        sooner(out.requeueAfter, untilAfter(chaos->mustEndBy, now));
-    }
     return out;
 }
 

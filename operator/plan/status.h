@@ -22,16 +22,12 @@
 #include <vector>
 
 #include "api/scalable_app.h"
-#include "base/clock.h"
-#include "base/json.h"
 #include "plan/tier.h"
 
 namespace plan {
 
-inline constexpr size_t kMostWarnings = 32;  // the CRD's limit on `status.warnings`
-
 struct Verdict {
-    base::Json status;
+    api::AppStatus status;
     std::vector<EventIntent> events;
     std::optional<std::chrono::milliseconds> requeueAfter;
     std::vector<AnnotationPatch> restartRequests;
@@ -41,9 +37,13 @@ struct Verdict {
 // conditions that wait for the operator to resume.
 inline constexpr const char* kPaused = "Paused";
 
-// Builds the status from the tiers' reports. `undone` describes the work that the operator skips
+// Builds the status from the tiers' reports. `skipped` describes the work that the operator skips
 // because it only observes, or is empty.
 Verdict judge(const api::ScalableApp& app, const std::vector<TierReport>& reports,
-              const std::string& undone, const Observed& observed);
+              const std::string& skipped, const Observed& observed);
+
+// Shortens the warnings to the number that the status takes, without changing their order. The
+// first warning of each reason has priority, because alerts depend on the reasons.
+void limitWarnings(std::vector<api::WarningStatus>& warnings);
 
 }  // namespace plan

@@ -45,11 +45,8 @@ struct TierIntents {
     std::optional<std::chrono::milliseconds> requeueAfter = {};
 };
 
-struct SinglePoint {
-    std::string tier;
-    std::string what;
-    std::string why;
-};
+using api::Endpoint;
+using api::SinglePoint;
 
 // A report of something that works, but not as the user would assume. It does not affect Ready.
 struct Warning {
@@ -62,11 +59,6 @@ struct Warning {
 struct KeptImage {
     std::string image;
     std::string step;  // what the user can do to get the default image
-};
-
-struct Endpoint {
-    std::string name;
-    std::string address;
 };
 
 // A condition that a tier sets in addition to its own Ready condition.
@@ -96,10 +88,9 @@ struct TierState {
     std::string progress;  // a short text, such as "2 of 3 pods ready"
     std::string doing;     // the reason while not settled, such as "RollingOut"
     std::optional<Cause> cause;
-    base::Json summary;                  // published as status.<tier>
-    base::Json effective;                // published as status.effective.<tier>, unless null
-    std::vector<base::Json> sets;        // items of status.sets (stateful/member_set.h)
-    std::vector<base::Json> operations;  // items of status.operations (stateful/operation.h)
+    api::TierSummaries summary;  // the tier sets its own part, and its part of `effective`
+    std::vector<api::SetStatus> sets;
+    std::vector<api::OperationStatus> operations;
     std::vector<SinglePoint> singlePoints;
     std::vector<Warning> warnings;
     std::vector<Endpoint> endpoints;
@@ -122,8 +113,8 @@ struct Hop {
 };
 
 struct HopEvidence {
-    const base::Json& app;  // the ScalableApp with its status
-    const api::Conditions& conditions;
+    const base::Json& app;  // the ScalableApp, for its spec
+    const api::AppStatus& status;
     int64_t pods = 0;  // the number of the tier's pods
     int64_t readyPods = 0;
     bool restWorks = true;   // whether the hops behind this one work
@@ -170,7 +161,7 @@ struct StatusMetric {
     const char* name;
     const char* help;
     const char* label;
-    std::map<std::string, double> (*values)(const base::Json& status);
+    std::map<std::string, double> (*values)(const api::AppStatus& status);
 };
 
 // A counter metric that adds up counters of the pods. Its label distinguishes the series.
@@ -211,7 +202,7 @@ struct Tier {
     // Adds to `out` the facts that the last status lacks but the children or their answers show
     // (common/lost_status.h). It runs first, even if the tier is not wanted, and may be null.
     void (*recover)(const api::ScalableApp& app, const Observed& observed,
-                    api::Remembered& out) = nullptr;
+                    api::AppStatus& out) = nullptr;
     // Returns the children that have to stay for now although the tier is no longer wanted. May be
     // null.
     std::vector<const base::Json*> (*lingering)(const api::ScalableApp& app,

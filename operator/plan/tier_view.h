@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "base/json_fwd.h"
+#include "api/status/app.h"
 
 namespace plan {
 
@@ -41,15 +41,16 @@ struct TierDiagram {
     // The tiers that may send traffic to this tier, all of a lower rank. The first one that has a
     // row is shown as the sender.
     std::vector<const char*> after = {};
-    // Returns the tier's rows. `app` is the ScalableApp with its status.
-    std::vector<TierRow> (*rows)(const base::Json& app) = nullptr;
+    // `app` is the ScalableApp, for its spec.
+    std::vector<TierRow> (*rows)(const base::Json& app, const api::AppStatus& status) = nullptr;
 };
 
 // Returns `row` if the status has a summary of the tier, and otherwise no rows.
-std::vector<TierRow> rowIfReported(const base::Json& app, const std::string& tier, TierRow row);
+std::vector<TierRow> rowIfReported(const api::AppStatus& status, const std::string& tier,
+                                   TierRow row);
 
 // Returns a row for each of the tier's entries in `status.sets`.
-std::vector<TierRow> rowsOfSets(const base::Json& app, const std::string& tier,
+std::vector<TierRow> rowsOfSets(const api::AppStatus& status, const std::string& tier,
                                 TierRow (*rowOf)(const std::string& id));
 
 }  // namespace plan

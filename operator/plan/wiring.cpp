@@ -1,6 +1,7 @@
 #include "plan/wiring.h"
 
 #include <algorithm>
+#include <format>
 #include <map>
 #include <set>
 #include <utility>
@@ -241,13 +242,11 @@ class WiringCheck {
                 values == nullptr || values->contains(reference.key)) {
                 continue;
             }
-            std::string keys;
-            for (const auto& item : values->items()) {
-                keys.append(keys.empty() ? "" : ", ").append(item.key());
-            }
-            warn(field, "needs the key \"" + reference.key +
-                            "\", which the operator does not put " + "into the Secret " +
-                            reference.name + ": use one of " + keys);
+            warn(field, std::format("needs the key \"{}\", which the operator does not put into "
+                                    "the Secret {}: use one of {}",
+                                    reference.key, reference.name,
+                                    base::join(values->items(), ", ",
+                                               [](const auto& item) { return item.key(); })));
         }
     }
 

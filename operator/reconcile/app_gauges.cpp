@@ -1,12 +1,10 @@
 #include "reconcile/app_gauges.h"
 
 #include <array>
-#include <cstdlib>
 #include <map>
 #include <string>
 
-#include "api/condition.h"
-#include "base/json.h"
+#include "base/decimal.h"
 #include "plan/outage.h"
 #include "plan/queue_limits.h"
 #include "plan/tier.h"
@@ -16,67 +14,63 @@ namespace {
 
 using GaugeValues = std::map<std::string, double>;
 
-GaugeValues conditionValues(const base::Json& status) {
+GaugeValues conditionValues(const api::AppStatus& status) {
     GaugeValues out;
-    for (const auto& condition : base::arrayAt(status, "/conditions")) {
-        const auto value = base::viewAt(condition, "/status");
-        out[base::textAt(condition, "/type")] = value == api::kTrue    ? 1
-                                                : value == api::kFalse ? 0
-                                                                       : -1;
+    for (const auto& condition : status.conditions) {
+        const auto& value = condition.status;
+        out[condition.type] = value == api::kTrue ? 1 : value == api::kFalse ? 0 : -1;
     }
     return out;
 }
 
-GaugeValues warningValues(const base::Json& status) {
+GaugeValues warningValues(const api::AppStatus& status) {
     GaugeValues out;
-    for (const auto& warning : base::arrayAt(status, "/warnings")) {
-        out[base::textAt(warning, "/reason")] = 1;
+    for (const auto& warning : status.warnings) {
+        out[warning.reason] = 1;
     }
     return out;
 }
 
-GaugeValues readyPodValues(const base::Json& status) {
+GaugeValues readyPodValues(const api::AppStatus& status) {
     GaugeValues out;
-    for (const auto& tier : plan::tiers()) {
-        const auto* summary = base::at(status, std::string("/") + tier.name);
-        if (const auto ready =
-                summary == nullptr ? std::nullopt : base::intAt(*summary, "/ready")) {
-            out[tier.name] = static_cast<double>(*ready);
+    for (const auto& [tier, pods] : status.podCounts()) {
+        if (pods.ready) {
+            out[tier] = static_cast<double>(*pods.ready);
         }
     }
-    for (const auto& cluster : base::arrayAt(status, "/sharding/clusters")) {
-        if (const auto ready = base::intAt(cluster, "/database/ready")) {
-            out["sharding"] += static_cast<double>(*ready);
+    for (const auto& cluster : status.sharding->clusters) {
+        if (cluster.database) {
+            out["sharding"] += static_cast<double>(cluster.database->ready);
         }
     }
     return out;
 }
 
-GaugeValues downValues(const base::Json& status) {
+GaugeValues downValues(const api::AppStatus& status) {
     const auto down = plan::tiersDown(status);
     return {down.begin(), down.end()};
 }
 
-GaugeValues startingValues(const base::Json& status) {
+GaugeValues startingValues(const api::AppStatus& status) {
     GaugeValues out;
-    for (const auto& tier : base::arrayAt(status, "/startingTiers")) {
-        out[base::textAt(tier, "")] = 1;
+    for (const auto& tier : status.startingTiers) {
+        out[tier] = 1;
     }
     return out;
 }
 
-GaugeValues emptyClustersValue(const base::Json& status) {
+GaugeValues emptyClustersValue(const api::AppStatus& status) {
     return plan::regionsAwaitOnlyEmptyClusters(status) ? GaugeValues{{"", 1}} : GaugeValues();
 }
 
-GaugeValues inServiceValue(const base::Json& status) {
+GaugeValues inServiceValue(const api::AppStatus& status) {
     return {{"", plan::isInService(status) ? 1 : 0}};
 }
 
 GaugeValues targetValue(const api::ScalableApp& app) {
     const auto& percent = app.monitoring.availabilityTarget;
     return percent.empty() ? GaugeValues()
-                           : GaugeValues{{"", std::strtod(percent.c_str(), nullptr)}};
+                           : GaugeValues{{"", base::decimalNumber(percent).value_or(0)}};
 }
 
 GaugeValues exportersValue(const api::ScalableApp& app) {
@@ -144,7 +138,7 @@ void defineAppGauges(runtime::ObjectSeries& series) {
 }
 
 void measureStatus(runtime::ObjectSeries& series, const kube::ObjectKey& key,
-                   const base::Json& status) {
+                   const api::AppStatus& status) {
     for (const auto& gauge : kStatusGauges) {
         series.replace(key, {gauge.name, gauge.label}, gauge.values(status));
     }
@@ -152,7 +146,7 @@ void measureStatus(runtime::ObjectSeries& series, const kube::ObjectKey& key,
 }
 
 void measureOutage(runtime::ObjectSeries& series, const kube::ObjectKey& key,
-                   const base::Json& status) {
+                   const api::AppStatus& status) {
     for (const auto& gauge : kOutageGauges) {
         series.replace(key, {gauge.name, gauge.label}, gauge.values(status));
     }

@@ -3,7 +3,6 @@
 #pragma once
 
 #include "api/scalable_app.h"
-#include "base/json_fwd.h"
 #include "runtime/object_series.h"
 
 namespace reconcile {
@@ -11,11 +10,11 @@ namespace reconcile {
 void defineAppGauges(runtime::ObjectSeries& series);
 
 void measureStatus(runtime::ObjectSeries& series, const kube::ObjectKey& key,
-                   const base::Json& status);
+                   const api::AppStatus& status);
 
 // Updates only the gauges that show whether the application's tiers are serving.
 void measureOutage(runtime::ObjectSeries& series, const kube::ObjectKey& key,
-                   const base::Json& status);
+                   const api::AppStatus& status);
 
 void measureSpec(runtime::ObjectSeries& series, const kube::ObjectKey& key,
                  const api::ScalableApp& app);

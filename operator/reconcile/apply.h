@@ -65,7 +65,7 @@ struct Applied {
     // Fields that an apply could not change.
     std::vector<Rewrite> rewritten;
     // The Deployments that now match the plan.
-    std::vector<Upheld> upheld;
+    std::vector<ConvergedObject> converged;
     // Foreign objects that are annotated for adoption but were unknown to the plan. Adoption
     // preserves some of their fields, so the app must be planned again.
     std::vector<base::Json> given;

@@ -4,16 +4,16 @@
 
 namespace reconcile {
 
-std::vector<std::string> ChangedBackBook::record(const kube::ObjectKey& app,
-                                                 const std::vector<Upheld>& upheld) {
+std::vector<std::string> RevertTracker::record(const kube::ObjectKey& app,
+                                               const std::vector<ConvergedObject>& converged) {
     std::vector<std::string> out;
-    if (upheld.empty()) {
+    if (converged.empty()) {
         return out;
     }
     std::vector<size_t> now;
     const std::lock_guard lock(mutex_);
     auto& page = pages_[app];
-    for (const auto& one : upheld) {
+    for (const auto& one : converged) {
         now.push_back(std::hash<std::string>()(one.uid + " " + one.hash));
         if (one.written && std::find(page.begin(), page.end(), now.back()) != page.end()) {
             out.push_back(one.object);
@@ -23,7 +23,7 @@ std::vector<std::string> ChangedBackBook::record(const kube::ObjectKey& app,
     return out;
 }
 
-void ChangedBackBook::forget(const kube::ObjectKey& app) {
+void RevertTracker::forget(const kube::ObjectKey& app) {
     const std::lock_guard lock(mutex_);
     pages_.erase(app);
 }

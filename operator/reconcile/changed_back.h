@@ -14,17 +14,18 @@
 namespace reconcile {
 
 // An object that matches the plan at the end of a pass.
-struct Upheld {
+struct ConvergedObject {
     std::string object;  // the object's name in messages
     std::string uid;
     std::string hash;      // the hash of the desired object
     bool written = false;  // the object existed and had to be updated
 };
 
-class ChangedBackBook {
+class RevertTracker {
   public:
     // Records this pass, and returns the names of the objects whose direct changes were reverted.
-    std::vector<std::string> record(const kube::ObjectKey& app, const std::vector<Upheld>& upheld);
+    std::vector<std::string> record(const kube::ObjectKey& app,
+                                    const std::vector<ConvergedObject>& converged);
     void forget(const kube::ObjectKey& app);
 
   private:

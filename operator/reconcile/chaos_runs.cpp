@@ -1,30 +1,25 @@
 #include "reconcile/chaos_runs.h"
 
-#include <algorithm>
-#include <array>
-
+#include "api/status/chaos_progress.h"
 #include "base/json.h"
 
 namespace reconcile {
 namespace {
 
-// From when on its visitors are there until its fault is gone.
-constexpr std::array kActive{"SteadyState", "Injecting", "Observing", "Reverting", "Verifying"};
 // A run ends by itself by its latest time, and what it held is given back soon after.
 constexpr std::chrono::minutes kAbandoned{2};
 
 std::optional<plan::ChaosRun> active(const base::Json& run) {
-    auto phase = base::textAt(run, "/status/phase");
-    base::WallTime latest;
-    if (std::find(kActive.begin(), kActive.end(), phase) == kActive.end() ||
-        !base::parseTime(base::textAt(run, "/status/abortAt"), latest)) {
+    const auto progress = api::statusIn<api::ChaosProgress>(run);
+    // A run is active from the start of its load until its end.
+    if (progress.phase < api::ChaosPhase::SteadyState || progress.isDone() || !progress.abortAt) {
         return std::nullopt;
     }
     bool control = base::boolAt(run, "/spec/withoutFault").value_or(false);
     return plan::ChaosRun{
         .name = base::textAt(run, "/metadata/name"),
         .fault = control ? "ControlRun" : base::textAt(run, "/spec/fault/type"),
-        .mustEndBy = std::chrono::ceil<std::chrono::microseconds>(latest + kAbandoned)};
+        .mustEndBy = std::chrono::ceil<std::chrono::microseconds>(*progress.abortAt + kAbandoned)};
 }
 
 }  // namespace

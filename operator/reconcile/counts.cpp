@@ -25,13 +25,13 @@ int64_t grown(int64_t before, int64_t now) {
 
 }  // namespace
 
-CountBook::Readings CountBook::Page::of(const std::string& counter) const {
+CountTracker::Readings CountTracker::Page::of(const std::string& counter) const {
     auto found = std::find_if(counters.begin(), counters.end(),
                               [&](const Readings& one) { return one.counter == counter; });
     return found == counters.end() ? Readings{.counter = counter} : *found;
 }
 
-CountBook::CountBook(runtime::Metrics& metrics) : metrics_(metrics.ofObjects()) {
+CountTracker::CountTracker(runtime::Metrics& metrics) : metrics_(metrics.ofObjects()) {
     for (const auto& tier : plan::tiers()) {
         for (const auto& metric : tier.countMetrics) {
             metrics_.define(metric.name, "counter", metric.help);
@@ -39,9 +39,9 @@ CountBook::CountBook(runtime::Metrics& metrics) : metrics_(metrics.ofObjects()) 
     }
 }
 
-std::map<std::string, Counts> CountBook::record(const kube::ObjectKey& key,
-                                                const api::ScalableApp& app,
-                                                const plan::Observed& observed) {
+std::map<std::string, Counts> CountTracker::record(const kube::ObjectKey& key,
+                                                   const api::ScalableApp& app,
+                                                   const plan::Observed& observed) {
     const std::lock_guard lock(mutex_);
     std::map<std::string, Counts> out;
     for (const auto& tier : plan::tiers()) {
@@ -61,8 +61,8 @@ std::map<std::string, Counts> CountBook::record(const kube::ObjectKey& key,
     return out;
 }
 
-bool CountBook::add(const kube::ObjectKey& key, const plan::PodRequest& poll,
-                    const plan::PodAnswer& answer, base::WallTime now) {
+bool CountTracker::add(const kube::ObjectKey& key, const plan::PodRequest& poll,
+                       const plan::PodAnswer& answer, base::WallTime now) {
     const plan::Observed observed{.children = {}, .now = now, .answers = {{poll.id, answer}}};
     const std::lock_guard lock(mutex_);
     for (const auto& tier : plan::tiers()) {
@@ -74,8 +74,8 @@ bool CountBook::add(const kube::ObjectKey& key, const plan::PodRequest& poll,
     return false;
 }
 
-bool CountBook::alarmChanged(const kube::ObjectKey& app, const plan::Tier& tier,
-                             base::WallTime now) {
+bool CountTracker::alarmChanged(const kube::ObjectKey& app, const plan::Tier& tier,
+                                base::WallTime now) {
     if (tier.countsAreAlarming == nullptr) {
         return false;
     }
@@ -92,9 +92,9 @@ bool CountBook::alarmChanged(const kube::ObjectKey& app, const plan::Tier& tier,
                                           : alarming_.erase({app, tier.name}) > 0;
 }
 
-std::map<std::string, Counts> CountBook::turn(const kube::ObjectKey& app, const plan::Tier& tier,
-                                              const std::map<std::string, Counts>& counts,
-                                              base::WallTime now) {
+std::map<std::string, Counts> CountTracker::turn(const kube::ObjectKey& app, const plan::Tier& tier,
+                                                 const std::map<std::string, Counts>& counts,
+                                                 base::WallTime now) {
     std::map<std::string, Counts> out;
     auto& pages = pages_[{app, tier.name}];
     for (const auto& [pod, counted] : counts) {
@@ -127,7 +127,7 @@ std::map<std::string, Counts> CountBook::turn(const kube::ObjectKey& app, const 
     return out;
 }
 
-void CountBook::measure(const kube::ObjectKey& app, const plan::Tier& tier, const Counts& more) {
+void CountTracker::measure(const kube::ObjectKey& app, const plan::Tier& tier, const Counts& more) {
     for (const auto& metric : tier.countMetrics) {
         for (const auto& series : metric.series) {
             // Pods of an earlier release may lack this counter, and a zero would claim that they looked.
@@ -144,14 +144,14 @@ void CountBook::measure(const kube::ObjectKey& app, const plan::Tier& tier, cons
     }
 }
 
-void CountBook::forget(const kube::ObjectKey& app) {
+void CountTracker::forget(const kube::ObjectKey& app) {
     const std::lock_guard lock(mutex_);
     for (const auto& tier : plan::tiers()) {
         forget(app, tier);
     }
 }
 
-void CountBook::forget(const kube::ObjectKey& app, const plan::Tier& tier) {
+void CountTracker::forget(const kube::ObjectKey& app, const plan::Tier& tier) {
     alarming_.erase({app, tier.name});
     if (pages_.erase({app, tier.name}) == 0) {
         return;

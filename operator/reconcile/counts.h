@@ -18,9 +18,9 @@
 
 namespace reconcile {
 
-class CountBook {
+class CountTracker {
   public:
-    explicit CountBook(runtime::Metrics& metrics);
+    explicit CountTracker(runtime::Metrics& metrics);
 
     // Adds the new counts to the metrics, and returns the recent increase of each pod's counters.
     std::map<std::string, plan::Counts> record(const kube::ObjectKey& key,

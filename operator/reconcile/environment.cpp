@@ -38,11 +38,11 @@ bool listsAll(const std::string& discovery) {
                        [&](const auto& type) { return lists(discovery, type.plural); });
 }
 
-// The spec is another than that which the status tells of, or the way there is not at its end.
-bool isChanging(const api::ScalableApp& app, const base::Json& object) {
-    auto told = base::intAt(object, "/status/observedGeneration");
-    return told && (*told != app.generation ||
-                    api::findCondition(app.conditions, "Reconciling") != nullptr);
+// Whether the status is of an earlier spec, or a change is still under way.
+bool isChanging(const api::ScalableApp& app) {
+    const auto& observed = app.status.observedGeneration;
+    return observed && (*observed != app.generation ||
+                        api::findCondition(app.status.conditions, "Reconciling") != nullptr);
 }
 
 // The caches have only the policies of applications.
@@ -69,9 +69,8 @@ kube::ApiError asking(const std::string& what, kube::ApiError error) {
 
 }  // namespace
 
-bool dependsOnEnvironment(const api::ScalableApp& app, const base::Json& object) {
-    return plan::concernsGateway(app, object) || !plan::tlsSecretOf(app).empty() ||
-           isChanging(app, object);
+bool dependsOnEnvironment(const api::ScalableApp& app) {
+    return plan::concernsGateway(app) || !plan::tlsSecretOf(app).empty() || isChanging(app);
 }
 
 EnvironmentReader::EnvironmentReader(kube::Client& client, ExposureSettings settings,
@@ -82,7 +81,6 @@ EnvironmentReader::EnvironmentReader(kube::Client& client, ExposureSettings sett
       onGatewayApi_(std::move(onGatewayApi)) {}
 
 kube::ApiResult<plan::Environment> EnvironmentReader::look(const api::ScalableApp& app,
-                                                           const base::Json& object,
                                                            std::stop_token stop) {
     plan::Environment out;
     out.operatorReplicas = settings_.operatorReplicas;
@@ -95,10 +93,10 @@ kube::ApiResult<plan::Environment> EnvironmentReader::look(const api::ScalableAp
     out.ingressClass = settings_.ingressClass;
     out.sharedGateway = settings_.sharedGateway;
     out.gateway = settings_.gateway;
-    if (plan::concernsGateway(app, object)) {
+    if (plan::concernsGateway(app)) {
         auto facts = clusterFacts(stop);
         if (!facts) {
-            return base::failWith(facts.error());
+            return std::unexpected(facts.error());
         }
         out.gatewayApi = facts->gatewayApi;
         out.gatewayClass = facts->gatewayClass;
@@ -108,7 +106,7 @@ kube::ApiResult<plan::Environment> EnvironmentReader::look(const api::ScalableAp
         findOpeningPolicies(client_, app, out, stop);
     }
     out.tlsSecret = tlsSecret(app, stop);
-    out.resizeInPlace = isChanging(app, object) && resizeInPlace(stop);
+    out.resizeInPlace = isChanging(app) && resizeInPlace(stop);
     return out;
 }
 
@@ -154,12 +152,13 @@ kube::ApiResult<EnvironmentReader::ClusterFacts> EnvironmentReader::ask(
     const bool absent = !discovery && (discovery.error().is(kube::ErrorKind::NotFound) ||
                                        discovery.error().is(kube::ErrorKind::Forbidden));
     if (!discovery && !absent) {
-        return base::failWith(asking("whether the cluster has the Gateway API", discovery.error()));
+        return std::unexpected(
+            asking("whether the cluster has the Gateway API", discovery.error()));
     }
     out.gatewayApi = discovery && listsAll(*discovery);
     if (out.gatewayApi && settings_.sharedGateway.empty()) {
         if (auto chosen = chooseClass(out, stop); !chosen) {
-            return base::failWith(chosen.error());
+            return std::unexpected(chosen.error());
         }
     }
     return out;
@@ -174,7 +173,7 @@ kube::ApiResult<void> EnvironmentReader::chooseClass(ClusterFacts& facts,
     constexpr const char* kRemedy = ": set `exposure.gatewayClassName` in the operator's chart";
     auto classes = client_.list(kGatewayClasses, {}, stop);
     if (!classes && !classes.error().is(kube::ErrorKind::Forbidden)) {
-        return base::failWith(asking("which GatewayClasses the cluster has", classes.error()));
+        return std::unexpected(asking("which GatewayClasses the cluster has", classes.error()));
     }
     if (!classes) {
         facts.gatewayClassProblem = "the cluster's GatewayClasses cannot be listed (" +

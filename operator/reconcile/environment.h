@@ -41,8 +41,8 @@ struct ExposureSettings {
     api::Platform platform = {};
 };
 
-// Returns whether the app's plan depends on these cluster facts. See look() for `object`.
-bool dependsOnEnvironment(const api::ScalableApp& app, const base::Json& object);
+// Returns whether the app's plan depends on these cluster facts.
+bool dependsOnEnvironment(const api::ScalableApp& app);
 
 class EnvironmentReader {
   public:
@@ -50,11 +50,9 @@ class EnvironmentReader {
     EnvironmentReader(kube::Client& client, ExposureSettings settings, const base::Clock& clock,
                       std::function<void()> onGatewayApi = {});
 
-    // Returns the app's environment. `object` is the stored ScalableApp, whose status shows how it
-    // was exposed before. Fails if the cluster cannot be queried and nothing is cached, because an
-    // unknown feature must not be treated as missing.
-    kube::ApiResult<plan::Environment> look(const api::ScalableApp& app, const base::Json& object,
-                                            std::stop_token stop);
+    // Returns the app's environment. Fails if the cluster cannot be queried and nothing is cached,
+    // because an unknown feature must not be treated as missing.
+    kube::ApiResult<plan::Environment> look(const api::ScalableApp& app, std::stop_token stop);
 
   private:
     struct ClusterFacts {

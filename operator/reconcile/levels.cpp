@@ -13,8 +13,8 @@ constexpr std::chrono::milliseconds kLeastBetweenReadings{1900};
 
 }  // namespace
 
-void LevelBook::History::add(const plan::PodRequest& poll, const plan::PodAnswer& answer,
-                             base::WallTime now) {
+void LevelTracker::History::add(const plan::PodRequest& poll, const plan::PodAnswer& answer,
+                                base::WallTime now) {
     const auto value = poll.gauge->read(answer);
     if (!value) {
         return;
@@ -48,7 +48,7 @@ void LevelBook::History::add(const plan::PodRequest& poll, const plan::PodAnswer
     }
 }
 
-double LevelBook::History::mean() const {
+double LevelTracker::History::mean() const {
     double total = 0;
     for (const auto& sum : sums) {
         total += sum.value;
@@ -56,8 +56,8 @@ double LevelBook::History::mean() const {
     return total / static_cast<double>(sums.size());
 }
 
-std::optional<plan::Level> LevelBook::History::level(const plan::Gauge& gauge,
-                                                     base::WallTime now) const {
+std::optional<plan::Level> LevelTracker::History::level(const plan::Gauge& gauge,
+                                                        base::WallTime now) const {
     if (peaks.empty() || now - sums.back().at >= kMeanOver) {
         return std::nullopt;
     }
@@ -67,9 +67,9 @@ std::optional<plan::Level> LevelBook::History::level(const plan::Gauge& gauge,
                        .rates = rates.rates(now)};
 }
 
-std::map<std::string, plan::Level> LevelBook::record(const kube::ObjectKey& app,
-                                                     const std::vector<plan::PodRequest>& polls,
-                                                     const plan::Observed& observed) {
+std::map<std::string, plan::Level> LevelTracker::record(const kube::ObjectKey& app,
+                                                        const std::vector<plan::PodRequest>& polls,
+                                                        const plan::Observed& observed) {
     const std::lock_guard lock(mutex_);
     auto before = histories_.extract(app);
     std::map<std::string, plan::Level> out;
@@ -98,8 +98,8 @@ std::map<std::string, plan::Level> LevelBook::record(const kube::ObjectKey& app,
     return out;
 }
 
-bool LevelBook::add(const kube::ObjectKey& app, const plan::PodRequest& poll,
-                    const plan::PodAnswer& answer, base::WallTime now) {
+bool LevelTracker::add(const kube::ObjectKey& app, const plan::PodRequest& poll,
+                       const plan::PodAnswer& answer, base::WallTime now) {
     if (!poll.gauge) {
         return false;
     }
@@ -110,7 +110,7 @@ bool LevelBook::add(const kube::ObjectKey& app, const plan::PodRequest& poll,
     return std::exchange(history.digest, digest) != digest;
 }
 
-void LevelBook::forget(const kube::ObjectKey& app) {
+void LevelTracker::forget(const kube::ObjectKey& app) {
     const std::lock_guard lock(mutex_);
     histories_.erase(app);
 }

@@ -15,7 +15,7 @@
 
 namespace reconcile {
 
-class LevelBook {
+class LevelTracker {
   public:
     // Records a reconcile's readings and returns the levels by gauge name. Gauges and pods that are
     // no longer in `polls` are dropped.

@@ -9,6 +9,7 @@
 #include "api/scalable_app.h"
 #include "base/log.h"
 #include "plan/common/children.h"
+#include "plan/common/merge.h"
 #include "plan/plan.h"
 #include "plan/status.h"
 #include "reconcile/resources.h"
@@ -38,34 +39,31 @@ void addSecretsNamedIn(const base::Json& value, std::set<std::string>& out) {
     }
 }
 
-base::Json warningOfMissing(const base::Json& secret) {
-    return {
-        {"tier", plan::tierOf(secret)},
-        {"reason", kGeneratedSecretMissing},
-        {"message", "the Secret " + base::textAt(secret, "/metadata/name") +
-                        " has been deleted: restore it from a backup. Otherwise it is generated "
-                        "again when a pod that needs it starts, and running pods lack its new "
-                        "password if it was rotated, or its new key if it is a CA"}};
+api::WarningStatus warningOfMissing(const base::Json& secret) {
+    return {.tier = plan::tierOf(secret),
+            .reason = kGeneratedSecretMissing,
+            .message = "the Secret " + base::textAt(secret, "/metadata/name") +
+                       " has been deleted: restore it from a backup. Otherwise it is generated "
+                       "again when a pod that needs it starts, and running pods lack its new "
+                       "password if it was rotated, or its new key if it is a CA"};
 }
 
 }  // namespace
 
-void MissingSecrets::report(const kube::ObjectKey& key, const base::Json& app, base::Json& status) {
+void MissingSecrets::report(const kube::ObjectKey& key, const api::AppStatus& previous,
+                            api::AppStatus& status) {
     const std::lock_guard lock(mutex_);
     auto [known, isNew] = apps_.try_emplace(key);
     if (isNew) {
         known->second.checkedAt = clock_.steady();
-        for (const auto& warning : base::arrayAt(app, "/status/warnings")) {
-            if (base::viewAt(warning, "/reason") == kGeneratedSecretMissing) {
+        for (const auto& warning : previous.warnings) {
+            if (warning.reason == kGeneratedSecretMissing) {
                 known->second.warnings.push_back(warning);
             }
         }
     }
-    for (const auto& warning : known->second.warnings) {
-        if (base::arrayAt(status, "/warnings").size() < plan::kMostWarnings) {
-            status["warnings"].push_back(warning);
-        }
-    }
+    plan::append(known->second.warnings, status.warnings);
+    plan::limitWarnings(status.warnings);
 }
 
 void MissingSecrets::forget(const kube::ObjectKey& key) {
@@ -73,8 +71,8 @@ void MissingSecrets::forget(const kube::ObjectKey& key) {
     apps_.erase(key);
 }
 
-std::optional<std::vector<base::Json>> MissingSecrets::check(const kube::ObjectKey& key,
-                                                             const std::stop_token& stop) const {
+std::optional<std::vector<api::WarningStatus>> MissingSecrets::check(
+    const kube::ObjectKey& key, const std::stop_token& stop) const {
     const auto object = observer_.app(key);
     if (object == nullptr) {
         return std::nullopt;
@@ -91,7 +89,7 @@ std::optional<std::vector<base::Json>> MissingSecrets::check(const kube::ObjectK
             addSecretsNamedIn(child, used);
         }
     }
-    std::vector<base::Json> out;
+    std::vector<api::WarningStatus> out;
     if (used.empty()) {
         return out;
     }
@@ -134,7 +132,7 @@ std::vector<kube::ObjectKey> MissingSecrets::checkDue(const std::stop_token& sto
             continue;
         }
         const auto begun = clock_.steady();
-        std::optional<std::vector<base::Json>> warnings;
+        std::optional<std::vector<api::WarningStatus>> warnings;
         try {
             warnings = stop.stop_requested() ? std::nullopt : check(key, stop);
         } catch (const std::exception& error) {  // one application must not end the process

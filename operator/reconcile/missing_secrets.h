@@ -11,8 +11,8 @@
 #include <stop_token>
 #include <vector>
 
+#include "api/status/app.h"
 #include "base/clock.h"
-#include "base/json.h"
 #include "kube/client.h"
 #include "reconcile/observe.h"
 
@@ -24,8 +24,8 @@ class MissingSecrets {
         : client_(client), observer_(observer), clock_(clock) {}
 
     // Adds the last check's warnings to `status`. Until the first check, the warnings stored in
-    // `app` are kept.
-    void report(const kube::ObjectKey& key, const base::Json& app, base::Json& status);
+    // `previous` are kept.
+    void report(const kube::ObjectKey& key, const api::AppStatus& previous, api::AppStatus& status);
     void forget(const kube::ObjectKey& key);
 
     // Checks the applications that are due, and returns those whose warnings have changed.
@@ -33,13 +33,13 @@ class MissingSecrets {
 
   private:
     struct Known {
-        std::vector<base::Json> warnings;
+        std::vector<api::WarningStatus> warnings;
         base::SteadyTime checkedAt;
     };
 
     // Returns a warning for each missing Secret, or nullopt if the check could not be completed.
-    std::optional<std::vector<base::Json>> check(const kube::ObjectKey& key,
-                                                 const std::stop_token& stop) const;
+    std::optional<std::vector<api::WarningStatus>> check(const kube::ObjectKey& key,
+                                                         const std::stop_token& stop) const;
 
     kube::Client& client_;
     const Observer& observer_;

@@ -93,8 +93,8 @@ Operator::Operator(runtime::Manager& manager, const OperatorOptions& options)
           manager.client(), observer_,
           [&manager](runtime::Event event) { manager.events().record(std::move(event)); },
           manager.metrics(), manager.clock(),
-          [this](const api::ScalableApp& app, const base::Json& object, std::stop_token stop) {
-              return look(app, object, std::move(stop));
+          [this](const api::ScalableApp& app, std::stop_token stop) {
+              return look(app, std::move(stop));
           },
           &passwords_, &poller_,
           {.registry = options.exposure.imageRegistry, .byTier = options.exposure.defaultImages}),
@@ -226,9 +226,8 @@ void Operator::watchNodeLeases(runtime::Manager& manager) {
         });
 }
 
-Reconciler::EnvironmentOrOutcome Operator::look(const api::ScalableApp& app,
-                                                const base::Json& object, std::stop_token stop) {
-    auto environment = environment_.look(app, object, std::move(stop));
+Reconciler::EnvironmentOrOutcome Operator::look(const api::ScalableApp& app, std::stop_token stop) {
+    auto environment = environment_.look(app, std::move(stop));
     if (!environment) {
         return runtime::Outcome::retry(environment.error());
     }

@@ -46,8 +46,7 @@ class Operator {
     void watchApps(runtime::Manager& manager, const std::string& namespace_);
     void watchChildren(runtime::Manager& manager, const kube::ResourceType& type,
                        const std::string& namespace_);
-    Reconciler::EnvironmentOrOutcome look(const api::ScalableApp& app, const base::Json& object,
-                                          std::stop_token stop);
+    Reconciler::EnvironmentOrOutcome look(const api::ScalableApp& app, std::stop_token stop);
     void watchChaos(runtime::Manager& manager, const std::string& namespace_);
     void watchNodeLeases(runtime::Manager& manager);
     void findMissingSecrets(const std::stop_token& stop);

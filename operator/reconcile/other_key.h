@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "base/json_fwd.h"
+#include "api/status/app.h"
 #include "reconcile/apply.h"
 
 namespace reconcile {
@@ -12,14 +12,14 @@ namespace reconcile {
 inline constexpr const char* kLoginRefused = "LoginRefused";
 inline constexpr const char* kOperatorKeyChanged = "OperatorKeyChanged";
 
-// Sets `status.keyId`. Returns true if the Secrets of `app` come from a different key. `keyId` is
-// empty if the current key could not be read.
-bool recordKey(base::Json& status, const base::Json& app, const std::string& keyId,
+// Sets `status.keyId`. Returns true if the `recorded` key of the Secrets is a different one. `keyId`
+// is empty if the current key could not be read.
+bool recordKey(api::AppStatus& status, const std::string& recorded, const std::string& keyId,
                bool generatesSecrets);
 
-bool hasRefusedLogin(const base::Json& status);
+bool hasRefusedLogin(const api::AppStatus& status);
 
 // Replaces each LoginRefused in `status` with OperatorKeyChanged, and returns that problem.
-Problem blameOtherKey(base::Json& status);
+Problem blameOtherKey(api::AppStatus& status);
 
 }  // namespace reconcile

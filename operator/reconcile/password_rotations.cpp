@@ -29,7 +29,7 @@ Passwords::WasRotated rotationsInConfigMaps(kube::Client& client) {
         }
         const auto record = readRotationRecord(client, app, tier, stop);
         if (!record && !record.error().is(kube::ErrorKind::NotFound)) {
-            return base::failWith(record.error());
+            return std::unexpected(record.error());
         }
         return record.ok();
     };

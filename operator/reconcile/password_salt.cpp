@@ -38,7 +38,7 @@ ApiResult<bool> hasPasswordsAlready(kube::Client& client, const kube::ObjectKey&
                              coreType("persistentvolumeclaims", "PersistentVolumeClaim")}) {
         auto found = client.list(type, ofApp, stop);
         if (!found) {
-            return base::failWith(found.error());
+            return std::unexpected(found.error());
         }
         if (!found->items.empty()) {
             return true;
@@ -55,7 +55,7 @@ ApiResult<bool> hasPasswordsAlready(kube::Client& client, const kube::ObjectKey&
             if (tried.error().is(kube::ErrorKind::AlreadyExists)) {
                 return true;
             }
-            return base::failWith(tried.error());
+            return std::unexpected(tried.error());
         }
     }
     return false;
@@ -70,17 +70,17 @@ ApiResult<std::string> loadSalt(kube::Client& client, const kube::ObjectKey& app
         return base::textAt((*there)->json(), "/data/salt");
     }
     if (!there.error().is(kube::ErrorKind::NotFound)) {
-        return base::failWith(there.error());
+        return std::unexpected(there.error());
     }
     const auto resource = client.get(scalableApps(), app, stop);
     if (!resource && !resource.error().is(kube::ErrorKind::NotFound)) {
-        return base::failWith(resource.error());
+        return std::unexpected(resource.error());
     }
     const auto common =
         resource ? api::commonMetadataOf((*resource)->json()) : api::CommonMetadata();
     auto unsalted = hasPasswordsAlready(client, app, common, stop);
     if (!unsalted) {
-        return base::failWith(unsalted.error());
+        return std::unexpected(unsalted.error());
     }
     if (*unsalted) {
         return std::string();
@@ -96,7 +96,7 @@ ApiResult<std::string> loadSalt(kube::Client& client, const kube::ObjectKey& app
     configMap["data"]["salt"] = *salt;
     auto made = client.create(configMaps, configMap, stop);
     if (!made) {
-        return base::failWith(made.error());
+        return std::unexpected(made.error());
     }
     return salt;
 }

@@ -34,9 +34,9 @@ kube::ApiError trouble(const std::string& message) {
 kube::ApiResult<std::string> keyIn(const base::Json& secret) {
     auto encoded = base::textAt(secret, std::string("/data/") + kField);
     if (encoded.empty()) {
-        return base::failWith(trouble(std::string("Secret \"") + kKeySecret + "\" has no `" +
-                                      kField +
-                                      "`: restore it, or delete it to generate a new one"));
+        return std::unexpected(trouble(std::string("Secret \"") + kKeySecret + "\" has no `" +
+                                       kField +
+                                       "`: restore it, or delete it to generate a new one"));
     }
     return encoded;
 }
@@ -46,7 +46,7 @@ kube::ApiResult<std::string> keyIn(const base::Json& secret) {
 kube::ApiResult<std::string> randomText() {
     std::array<unsigned char, kKeyBytes> random{};
     if (RAND_bytes(random.data(), static_cast<int>(random.size())) != 1) {
-        return base::failWith(trouble("OpenSSL has no random bytes"));
+        return std::unexpected(trouble("OpenSSL has no random bytes"));
     }
     return asText(random.data(), random.size());
 }
@@ -133,7 +133,7 @@ kube::ApiResult<std::string> Passwords::passwordToIssue(const kube::ObjectKey& a
     if (wasRotated_) {
         const auto rotated = wasRotated_(app, purpose, stop);
         if (!rotated) {
-            return base::failWith(rotated.error());
+            return std::unexpected(rotated.error());
         }
         if (*rotated) {
             return randomText();
@@ -174,7 +174,7 @@ Passwords::LoadKey keyInSecret(kube::Client& client, const std::string& namespac
             return keyIn((*there)->json());
         }
         if (!there.error().is(kube::ErrorKind::NotFound)) {
-            return base::failWith(there.error());
+            return std::unexpected(there.error());
         }
         auto key = randomText();
         if (!key) {
@@ -189,11 +189,11 @@ Passwords::LoadKey keyInSecret(kube::Client& client, const std::string& namespac
                           {"stringData", {{kField, *key}}}};
         auto made = client.create(kSecrets, secret, stop);
         if (!made && !made.error().is(kube::ErrorKind::AlreadyExists)) {
-            return base::failWith(made.error());
+            return std::unexpected(made.error());
         }
         // Read back: another replica may have been faster, and the server encodes it.
         there = client.get(kSecrets, {namespace_, kKeySecret}, stop);
-        return there ? keyIn((*there)->json()) : base::failWith(there.error());
+        return there ? keyIn((*there)->json()) : std::unexpected(there.error());
     };
 }
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <sstream>
 
-#include "base/lower_case.h"
+#include "base/text.h"
 
 namespace reconcile {
 namespace {

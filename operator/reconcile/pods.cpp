@@ -40,13 +40,13 @@ kube::ApiResult<Question> questionOf(const plan::PodRequest& request, const kube
                  .mostBytes = request.mostBytes};
     auto body = bodyOf(request, app, passwords, stop);
     if (!body) {
-        return base::failWith(body.error());
+        return std::unexpected(body.error());
     }
     out.body = std::move(body).value();
     if (request.login) {
         auto password = passwords.password(app, request.login->purpose, stop);
         if (!password) {
-            return base::failWith(password.error());
+            return std::unexpected(password.error());
         }
         out.user = request.login->user;
         out.password = std::move(password).value();

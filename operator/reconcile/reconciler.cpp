@@ -161,14 +161,15 @@ runtime::Outcome Reconciler::look(const kube::ObjectPtr& object,
         stopPolling(key);
         return refuse(object, inOneLine(app.error().message), context);
     }
-    forgetProblems(app->conditions);
+    const auto storedConditions = app->status.conditions;
+    forgetProblems(app->status.conditions);
     plan::useDefaultImages(*app, before, images_);
     if (passwords_ != nullptr) {
         passwords_->track(key, object->meta().uid);
     }
     // First: it may be what makes further kinds of children seen.
     EnvironmentOrOutcome environment =
-        readEnvironment_ ? readEnvironment_(*app, before, context.stop) : plan::Environment{};
+        readEnvironment_ ? readEnvironment_(*app, context.stop) : plan::Environment{};
     if (auto* ended = std::get_if<runtime::Outcome>(&environment)) {
         stopPolling(key);
         return *ended;
@@ -205,10 +206,11 @@ runtime::Outcome Reconciler::look(const kube::ObjectPtr& object,
     if (applied.leaving || applied.outdated) {
         return runtime::Outcome::done();
     }
-    plan::recordStartingTiers(plan.status, before);
+    auto status = api::fromJson<api::AppStatus>(plan.status);
+    plan::recordStartingTiers(status, app->status);
     if (applied.retry) {
         // An outage has to page also while the API server turns a write away.
-        measureOutage(metrics_, key, plan.status);
+        measureOutage(metrics_, key, status);
         return *applied.retry;
     }
     std::erase_if(plan.commands, [&](const plan::PodRequest& one) {
@@ -218,48 +220,51 @@ runtime::Outcome Reconciler::look(const kube::ObjectPtr& object,
     if (!plan.commands.empty()) {
         refusals = sendCommands(object->meta(), plan, context.stop);
     }
-    if (hasOtherKey(before, plan, context.stop) &&
-        (!refusals.empty() || hasRefusedLogin(plan.status))) {
-        applied.problems.insert(applied.problems.begin(), blameOtherKey(plan.status));
+    if (hasOtherKey(app->status, plan, status, context.stop) &&
+        (!refusals.empty() || hasRefusedLogin(status))) {
+        applied.problems.insert(applied.problems.begin(), blameOtherKey(status));
         std::erase_if(plan.events, [](const auto& event) { return event.reason == kLoginRefused; });
         refusals.clear();
     }
     for (const auto& refusal : refusals) {
-        tell(object->meta(), refusal);
+        emit(object->meta(), refusal);
     }
-    missingSecrets_.report(key, before, plan.status);
+    missingSecrets_.report(key, app->status, status);
     plan::sooner(plan.requeueAfter, lookAgain);
     plan::sooner(plan.requeueAfter, whileSilent(seen));
-    for (const auto& problem : applied.problems) {
-        if (saysSomethingNew(before, problem)) {
-            plan.events.push_back(eventFor(problem));
+    if (!applied.problems.empty()) {
+        const auto all = combined(applied.problems);
+        addProblem(status, all, storedConditions, clock_.wall());
+        // The first problem needs no further event if the stored status already reports it.
+        const size_t reported = changesReadyCondition(storedConditions, all) ? 0 : 1;
+        for (size_t index = reported; index < applied.problems.size(); ++index) {
+            plan.events.push_back(eventFor(applied.problems[index]));
         }
     }
     for (const auto& name : applied.taken) {
-        tell(object->meta(), {.warning = false,
+        emit(object->meta(), {.warning = false,
                               .reason = "Adopted",
                               .action = "Apply",
                               .note = name + " belongs to this ScalableApp now"});
     }
     for (const auto& rewrite : rewrites_.record(key, applied.rewritten)) {
         plan.requeueAfter = kRequeueSoon;
-        tell(object->meta(), {.warning = true,
+        emit(object->meta(), {.warning = true,
                               .reason = "FieldRewritten",
                               .action = "Apply",
                               .note = rewrite.text()});
     }
-    for (const auto& changed : changedBack_.record(key, applied.upheld)) {
-        tell(object->meta(), {.warning = true,
+    for (const auto& changed : changedBack_.record(key, applied.converged)) {
+        emit(object->meta(), {.warning = true,
                               .reason = "ChangedBack",
                               .action = "Apply",
                               .note = changedBackText(changed, key)});
     }
-    auto status = withProblems(plan.status, applied.problems, before, clock_.wall());
-    auto stopped = publish(*object, before, status, plan.events, context);
+    const auto written = api::toJson(status);
+    auto stopped = publish(*object, before, written, plan.events, context);
     auto outcome = stopped ? *stopped : outcomeOf(applied, plan);
-    bool wrote = applied.confirmed || !sameStatus(before, status);
-    if (!wrote && outcome.kind() == runtime::Outcome::Kind::Done &&
-        !dependsOnEnvironment(*app, before)) {
+    bool wrote = applied.confirmed || !sameStatus(before, written);
+    if (!wrote && outcome.kind() == runtime::Outcome::Kind::Done && !dependsOnEnvironment(*app)) {
         unchanged_.note(key, std::move(fingerprint));
         if (wakes != wakes_) {
             unchanged_.forget(key);  // it may not have seen what it was woken for
@@ -277,7 +282,7 @@ plan::Observed Reconciler::observe(const kube::Object& object, const api::Scalab
     out.environment = std::move(environment);
     out.chaos = chaosOn(runs, out.now);  // before the polls, which depend on it
     out.children = treesOf(std::move(family));
-    rewrites_.showAsAsked(object.meta().key, out.children);
+    rewrites_.maskRewrites(object.meta().key, out.children);
     if (findMissingConfig_) {
         out.environment.missingConfig =
             findMissingConfig_(object.meta().key, plan::configMapsInUse(out.children));
@@ -332,21 +337,19 @@ std::vector<plan::EventIntent> Reconciler::sendCommands(const kube::Meta& app, p
 }
 
 // An application without servers needs no key, and must not cause one to be generated.
-bool Reconciler::hasOtherKey(const base::Json& before, plan::Plan& plan,
-                             const std::stop_token& stop) {
-    if (passwords_ == nullptr || base::arrayAt(plan.status, "/sets").empty()) {
+bool Reconciler::hasOtherKey(const api::AppStatus& previous, const plan::Plan& plan,
+                             api::AppStatus& status, const std::stop_token& stop) {
+    if (passwords_ == nullptr || status.sets.empty()) {
         return false;
     }
     const auto id = passwords_->keyId(stop);
     // A new tier or login gets a Secret too, while the servers that exist keep their passwords.
-    const auto& sets = base::arrayAt(before, "/status/sets");
     const bool generatesPasswords = std::ranges::any_of(plan.secrets, [&](const auto& secret) {
-        return sets.empty() || std::ranges::any_of(sets, [&](const base::Json& set) {
-                   return base::viewAt(set, "/name") ==
-                          base::viewAt(secret.object, "/metadata/name");
-               });
+        const auto name = base::viewAt(secret.object, "/metadata/name");
+        return previous.sets.empty() ||
+               std::ranges::contains(previous.sets, name, &api::SetStatus::name);
     });
-    return recordKey(plan.status, before, id ? *id : "", generatesPasswords);
+    return recordKey(status, previous.keyId, id ? *id : "", generatesPasswords);
 }
 
 runtime::Outcome Reconciler::refuse(const kube::ObjectPtr& app, const std::string& message,
@@ -354,10 +357,10 @@ runtime::Outcome Reconciler::refuse(const kube::ObjectPtr& app, const std::strin
     Problem problem{.reason = kInvalidSpec, .message = message};
     base::Json before = app->json();
     std::vector<plan::EventIntent> events;
-    if (saysSomethingNew(before, problem)) {
+    if (changesReadyCondition(api::statusIn<api::StatusConditions>(before).conditions, problem)) {
         events.push_back(eventFor(problem));
     }
-    auto status = invalidSpec(before, message, clock_.wall());
+    auto status = storedStatusWith(before, problem, clock_.wall());
     auto stopped = publish(*app, before, status, events, context);
     return stopped ? *stopped : runtime::Outcome::terminal(message);
 }
@@ -368,12 +371,12 @@ std::optional<runtime::Outcome> Reconciler::publish(const kube::Object& app,
                                                     const std::vector<plan::EventIntent>& events,
                                                     const runtime::ReconcileContext& context) {
     const auto& meta = app.meta();
-    if (base::viewAt(status, "/rootCause/reason") == kInvalidSpec) {
+    auto measured = api::fromJson<api::AppStatus>(status);
+    if (measured.rootCause->reason == kInvalidSpec) {
         // The tiers in that status are as old as the last valid spec.
-        measure(meta.key, plan::withCurrentPods(status, treesOf(observer_.family(meta))));
-    } else {
-        measure(meta.key, status);
+        plan::updateReadyPods(measured, treesOf(observer_.family(meta)));
     }
+    measure(meta.key, measured);
     if (sameStatus(before, status)) {
         return std::nullopt;
     }
@@ -383,15 +386,14 @@ std::optional<runtime::Outcome> Reconciler::publish(const kube::Object& app,
         bool gone = written.error().is(kube::ErrorKind::NotFound);
         return gone ? runtime::Outcome::done() : runtime::Outcome::retry(written.error(), "status");
     }
-    // Only after the status stands: an event belongs to a transition, and a transition that was not
-    // recorded happens again.
+    // Events follow the write, because a transition that was not recorded happens again.
     for (const auto& event : events) {
-        tell(meta, event);
+        emit(meta, event);
     }
     return std::nullopt;
 }
 
-void Reconciler::tell(const kube::Meta& app, const plan::EventIntent& event) {
+void Reconciler::emit(const kube::Meta& app, const plan::EventIntent& event) {
     events_({.regarding =
                  {.apiVersion = app.apiVersion, .kind = app.kind, .key = app.key, .uid = app.uid},
              .type = event.warning ? runtime::EventType::Warning : runtime::EventType::Normal,
@@ -400,10 +402,9 @@ void Reconciler::tell(const kube::Meta& app, const plan::EventIntent& event) {
              .note = event.note});
 }
 
-void Reconciler::measure(const kube::ObjectKey& key, const base::Json& status) {
-    auto conditions = api::parseConditions(base::arrayAt(status, "/conditions"));
+void Reconciler::measure(const kube::ObjectKey& key, const api::AppStatus& status) {
     auto value = [&](const char* type) {
-        const auto* condition = api::findCondition(conditions, type);
+        const auto* condition = api::findCondition(status.conditions, type);
         return condition != nullptr && condition->status == api::kTrue ? 1.0 : 0.0;
     };
     metrics_.set(key, {"scalableapp_ready"}, value("Ready"));
@@ -411,7 +412,7 @@ void Reconciler::measure(const kube::ObjectKey& key, const base::Json& status) {
     measureStatus(metrics_, key, status);
     for (const auto& tier : plan::tiers()) {
         for (const auto& metric : tier.conditionMetrics) {
-            const auto* condition = api::findCondition(conditions, metric.condition);
+            const auto* condition = api::findCondition(status.conditions, metric.condition);
             if (condition != nullptr && condition->status != api::kUnknown) {
                 metrics_.set(key, {metric.name}, value(metric.condition));
             } else {

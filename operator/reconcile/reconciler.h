@@ -37,8 +37,8 @@ class Reconciler {
     using EventSink = std::function<void(runtime::Event)>;
     // The app's environment or, if it cannot be read yet, the outcome of the reconcile.
     using EnvironmentOrOutcome = std::variant<plan::Environment, runtime::Outcome>;
-    using ReadEnvironment = std::function<EnvironmentOrOutcome(
-        const api::ScalableApp& app, const base::Json& object, std::stop_token stop)>;
+    using ReadEnvironment =
+        std::function<EnvironmentOrOutcome(const api::ScalableApp& app, std::stop_token stop)>;
 
     Reconciler(kube::Client& client, const Observer& observer, EventSink events,
                runtime::Metrics& metrics, const base::Clock& clock,
@@ -89,9 +89,11 @@ class Reconciler {
     // Sends the plan's commands to pods, and returns an event for each login that was refused.
     std::vector<plan::EventIntent> sendCommands(const kube::Meta& app, plan::Plan& plan,
                                                 const std::stop_token& stop);
-    bool hasOtherKey(const base::Json& before, plan::Plan& plan, const std::stop_token& stop);
-    void tell(const kube::Meta& app, const plan::EventIntent& event);
-    void measure(const kube::ObjectKey& key, const base::Json& status);
+    // Records the key in `status`, and returns whether the Secrets come from another key.
+    bool hasOtherKey(const api::AppStatus& previous, const plan::Plan& plan, api::AppStatus& status,
+                     const std::stop_token& stop);
+    void emit(const kube::Meta& app, const plan::EventIntent& event);
+    void measure(const kube::ObjectKey& key, const api::AppStatus& status);
     void forget(const kube::ObjectKey& key);
 
     kube::Client& client_;
@@ -100,17 +102,17 @@ class Reconciler {
     EventSink events_;
     runtime::ObjectSeries& metrics_;
     const base::Clock& clock_;
-    RewriteBook rewrites_;
+    RewriteTracker rewrites_;
     std::atomic<uint64_t> wakes_ = 0;
-    ChangedBackBook changedBack_;
+    RevertTracker changedBack_;
     UnchangedCache unchanged_;
     ReadEnvironment readEnvironment_;
     FindMissingConfig findMissingConfig_;
     Pods* pods_;  // if null, no pods are polled
     plan::DefaultImages images_;
     Passwords* passwords_;
-    CountBook counts_;
-    LevelBook levels_;
+    CountTracker counts_;
+    LevelTracker levels_;
     PodEvents podEvents_;
     NodeLeases nodeLeases_;
     MissingSecrets missingSecrets_;

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "api/object.h"
+#include "api/condition.h"
 #include "base/json.h"
 #include "plan/safety_restart.h"
 
@@ -20,12 +20,14 @@ std::string safetyRestartReason(const kube::ObjectPtr& app) {
     if (!app || app->meta().deleting || !app->text().contains(plan::kSafetyFixPending)) {
         return "";
     }
-    const auto object = app->json();
-    const auto* condition = api::conditionOf(object, plan::kSafetyFixPending);
-    auto reason = condition == nullptr ? "" : base::textAt(*condition, "/reason");
+    const auto conditions = api::statusIn<api::StatusConditions>(app->json()).conditions;
+    const auto* pending = api::findCondition(conditions, plan::kSafetyFixPending);
+    const auto* ready = api::findCondition(conditions, "Ready");
+    const auto reason = pending == nullptr ? "" : pending->reason;
     // An app with an invalid spec is never planned, so its waiting reason is stale and would block
     // the queue.
-    return isWaitingReason(reason) && !api::hasCondition(object, "Ready") ? "" : reason;
+    return isWaitingReason(reason) && (ready == nullptr || ready->status != api::kTrue) ? ""
+                                                                                        : reason;
 }
 
 std::vector<kube::ObjectKey> RestartTurns::update(const kube::ObjectKey& app,

@@ -22,7 +22,7 @@ kube::ApiResult<std::string> firstExistingSecret(kube::Client& client,
         secret.object.erase("stringData");
         if (const auto tried = client.tryCreate(kSecrets, secret.object, stop); !tried) {
             if (!tried.error().is(kube::ErrorKind::AlreadyExists)) {
-                return base::failWith(tried.error());
+                return std::unexpected(tried.error());
             }
             return base::textAt(secret.object, "/metadata/name");
         }
@@ -78,12 +78,11 @@ std::optional<runtime::Outcome> Reconciler::recover(const kube::Object& object,
     auto again = runtime::Outcome::after(step->requeueAfter.value_or(kRecoveryPoll));
     if (problems.empty()) {
         for (const auto& event : step->events) {
-            tell(object.meta(), event);
+            emit(object.meta(), event);
         }
         return again;
     }
-    const auto status =
-        withProblems(before.value("status", base::Json::object()), problems, before, clock_.wall());
+    const auto status = storedStatusWith(before, combined(problems), clock_.wall());
     const plan::EventIntent warning{.warning = true,
                                     .reason = problems.front().reason,
                                     .action = "Apply",

@@ -36,8 +36,8 @@ std::string Rewrite::text() const {
            "know it; it is taken as it is";
 }
 
-std::vector<Rewrite> RewriteBook::record(const kube::ObjectKey& app,
-                                         const std::vector<Rewrite>& found) {
+std::vector<Rewrite> RewriteTracker::record(const kube::ObjectKey& app,
+                                            const std::vector<Rewrite>& found) {
     std::vector<Rewrite> news;
     const std::lock_guard lock(mutex_);
     for (const auto& rewrite : found) {
@@ -50,7 +50,7 @@ std::vector<Rewrite> RewriteBook::record(const kube::ObjectKey& app,
     return news;
 }
 
-void RewriteBook::showAsAsked(const kube::ObjectKey& app, std::vector<base::Json>& children) {
+void RewriteTracker::maskRewrites(const kube::ObjectKey& app, std::vector<base::Json>& children) {
     const std::lock_guard lock(mutex_);
     auto page = pages_.find(app);
     if (page == pages_.end()) {
@@ -76,7 +76,7 @@ void RewriteBook::showAsAsked(const kube::ObjectKey& app, std::vector<base::Json
     page->second = std::move(kept);
 }
 
-void RewriteBook::forget(const kube::ObjectKey& app) {
+void RewriteTracker::forget(const kube::ObjectKey& app) {
     const std::lock_guard lock(mutex_);
     pages_.erase(app);
 }

@@ -2,7 +2,7 @@
 // (for example an image to a mirror) or the API server does not know them.
 //
 //   book.record(key, applied.rewritten);         // returns the new rewrites, to be reported
-//   book.showAsAsked(key, observed.children);    // makes those fields look as desired
+//   book.maskRewrites(key, observed.children);    // makes those fields look as desired
 //
 // A rewrite is detected when an apply changes nothing, which costs one extra apply per change of
 // the object. If such a field later gets any other value, it counts as a difference again.
@@ -31,10 +31,10 @@ struct Rewrite {
     std::string text() const;
 };
 
-class RewriteBook {
+class RewriteTracker {
   public:
     std::vector<Rewrite> record(const kube::ObjectKey& app, const std::vector<Rewrite>& found);
-    void showAsAsked(const kube::ObjectKey& app, std::vector<base::Json>& children);
+    void maskRewrites(const kube::ObjectKey& app, std::vector<base::Json>& children);
     void forget(const kube::ObjectKey& app);
 
   private:

@@ -1,13 +1,11 @@
 #include "reconcile/status.h"
 
 #include <algorithm>
-#include <iterator>
+#include <format>
 
-#include "api/condition.h"
 #include "base/json.h"
 #include "base/text.h"
 #include "plan/restored.h"
-#include "plan/root_cause.h"
 #include "reconcile/observe.h"
 #include "reconcile/other_key.h"
 #include "reconcile/resources.h"
@@ -15,64 +13,15 @@
 namespace reconcile {
 namespace {
 
-// A line that a person reads; the definition's own bound is far above.
-constexpr size_t kLongest = 1000;
+// The limit keeps a message readable. The schema's own bound is far higher.
+constexpr size_t kLongestProblem = 1000;
 
 constexpr const char* kReasons[] = {
     kObjectConflict,          kForbidden,         kApplyFailed, kInvalidSpec,
     plan::kRestoredElsewhere, kOperatorKeyChanged};
 
-api::Conditions conditionsOf(const base::Json& status) {
-    return api::parseConditions(base::arrayAt(status, "/conditions"));
-}
-
-// What was true before and still is has not changed, even if a step in between said otherwise.
-void keepTransitionTimes(api::Conditions& conditions, const base::Json& app) {
-    auto before = api::parseConditions(base::arrayAt(app, "/status/conditions"));
-    for (auto& condition : conditions) {
-        const auto* old = api::findCondition(before, condition.type);
-        if (old != nullptr && old->status == condition.status) {
-            condition.lastTransitionTime = old->lastTransitionTime;
-        }
-    }
-}
-
-// All of them in one line: the first is the cause that is told, the others are counted.
-std::string summary(const std::vector<Problem>& problems) {
-    std::string out = base::cutUtf8(problems.front().message, kLongest);
-    if (problems.size() > 1) {
-        out += " (and " + std::to_string(problems.size() - 1) + " more)";
-    }
-    return out;
-}
-
-void setAll(base::Json& status, const Problem& problem, const std::string& message,
-            const base::Json& app, base::WallTime now) {
-    auto conditions = conditionsOf(status);
-    auto generation = base::intAt(app, "/metadata/generation").value_or(0);
-    auto set = [&](const char* type, const char* value) {
-        api::setCondition(conditions,
-                          {.type = type,
-                           .status = value,
-                           .reason = problem.reason,
-                           .message = message,
-                           .observedGeneration = generation,
-                           .lastTransitionTime = ""},
-                          now);
-    };
-    set("Ready", api::kFalse);
-    // As everywhere: what is wrong is there and True, or not there.
-    set(problem.stalled ? "Stalled" : "Reconciling", api::kTrue);
-    api::removeCondition(conditions, problem.stalled ? "Reconciling" : "Stalled");
-    keepTransitionTimes(conditions, app);
-    status["observedGeneration"] = generation;
-    status["conditions"] = api::toJson(conditions);
-    status["rootCause"] =
-        plan::statusOfCause({.tier = problem.tier, .reason = problem.reason, .cause = message});
-}
-
-// Nulls and empty objects and lists: what server-side apply leaves behind where the last field of
-// an object went is no difference.
+// Whether the value is null or empty. Server-side apply leaves such values behind when it removes the
+// last field of an object, so they are no difference.
 bool isNothing(const base::Json& value) {
     if (value.is_object()) {
         return std::all_of(value.begin(), value.end(), isNothing);
@@ -103,31 +52,57 @@ bool sameEssence(const base::Json& a, const base::Json& b) {
 
 }  // namespace
 
-base::Json withProblems(base::Json status, const std::vector<Problem>& problems,
-                        const base::Json& app, base::WallTime now) {
-    if (problems.empty()) {
-        return status;
+Problem combined(const std::vector<Problem>& problems) {
+    Problem out = problems.front();
+    out.stalled = std::ranges::any_of(problems, &Problem::stalled);
+    out.message = base::cutUtf8(out.message, kLongestProblem);
+    if (problems.size() > 1) {
+        out.message += std::format(" (and {} more)", problems.size() - 1);
     }
-    Problem first = problems.front();
-    for (const auto& problem : problems) {
-        first.stalled = first.stalled || problem.stalled;
-    }
-    setAll(status, first, summary(problems), app, now);
-    return status;
+    return out;
 }
 
-base::Json invalidSpec(const base::Json& app, const std::string& message, base::WallTime now) {
-    const auto* before = base::at(app, "/status");
-    base::Json status = before == nullptr ? base::Json::object() : *before;
-    setAll(status, {.reason = kInvalidSpec, .message = message}, message, app, now);
-    return status;
+void addProblem(api::AppStatus& status, const Problem& problem, const api::Conditions& previous,
+                base::WallTime now) {
+    const auto set = [&](const char* type, const char* value) {
+        api::setCondition(status.conditions,
+                          {.type = type,
+                           .status = value,
+                           .reason = problem.reason,
+                           .message = problem.message,
+                           .observedGeneration = status.observedGeneration.value_or(0),
+                           .lastTransitionTime = ""},
+                          now);
+    };
+    set("Ready", api::kFalse);
+    set(problem.stalled ? "Stalled" : "Reconciling", api::kTrue);
+    api::removeCondition(status.conditions, problem.stalled ? "Reconciling" : "Stalled");
+    // The plan may have given a condition another value, which was never written.
+    for (auto& condition : status.conditions) {
+        const auto* old = api::findCondition(previous, condition.type);
+        if (old != nullptr && old->status == condition.status) {
+            condition.lastTransitionTime = old->lastTransitionTime;
+        }
+    }
+    status.rootCause.edit() = {
+        .tier = problem.tier, .reason = problem.reason, .message = problem.message};
+}
+
+base::Json storedStatusWith(const base::Json& app, const Problem& problem, base::WallTime now) {
+    const auto previous = api::statusIn<api::StatusConditions>(app).conditions;
+    api::AppStatus changes;
+    changes.observedGeneration = base::intAt(app, "/metadata/generation").value_or(0);
+    changes.conditions = previous;
+    addProblem(changes, problem, previous, now);
+    auto out = app.value("status", base::Json::object());
+    out.update(api::toJson(changes));
+    return out;
 }
 
 void forgetProblems(api::Conditions& conditions) {
     std::erase_if(conditions, [](const api::Condition& condition) {
-        bool ours = std::find(std::begin(kReasons), std::end(kReasons), condition.reason) !=
-                    std::end(kReasons);
-        return ours && (condition.type == "Stalled" || condition.type == "Reconciling");
+        return std::ranges::contains(kReasons, condition.reason) &&
+               (condition.type == "Stalled" || condition.type == "Reconciling");
     });
 }
 
@@ -136,11 +111,10 @@ bool sameStatus(const base::Json& app, const base::Json& status) {
     return before != nullptr && sameEssence(*before, status);
 }
 
-bool saysSomethingNew(const base::Json& app, const Problem& problem) {
-    auto before = api::parseConditions(base::arrayAt(app, "/status/conditions"));
-    const auto* ready = api::findCondition(before, "Ready");
+bool changesReadyCondition(const api::Conditions& previous, const Problem& problem) {
+    const auto* ready = api::findCondition(previous, "Ready");
     return ready == nullptr || ready->status != api::kFalse || ready->reason != problem.reason ||
-           ready->message.find(problem.message) == std::string::npos;
+           ready->message != problem.message;
 }
 
 kube::ApiResult<kube::ObjectPtr> writeStatus(kube::Client& client, const kube::Meta& app,

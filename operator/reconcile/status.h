@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "api/condition.h"
+#include "api/status/app.h"
 #include "base/clock.h"
 #include "base/json_fwd.h"
 #include "kube/client.h"
@@ -13,15 +13,18 @@
 
 namespace reconcile {
 
-// Adds the problems to `status`: Ready=False with the first problem's message, and Stalled or
-// Reconciling. `app` supplies the previous status, so that an unchanged condition keeps its
-// transition time.
-base::Json withProblems(base::Json status, const std::vector<Problem>& problems,
-                        const base::Json& app, base::WallTime now);
+// Adds the problem to `status`: Ready=False, the root cause, and Stalled or Reconciling. A condition
+// that has the same value in `previous` keeps its transition time.
+void addProblem(api::AppStatus& status, const Problem& problem, const api::Conditions& previous,
+                base::WallTime now);
 
-// Returns the status for an app whose spec cannot be parsed. The rest of its previous status is
-// kept.
-base::Json invalidSpec(const base::Json& app, const std::string& message, base::WallTime now);
+// Returns the stored status of an app that cannot be planned, with addProblem() applied. All
+// other fields stay exactly as they are, including unknown ones.
+base::Json storedStatusWith(const base::Json& app, const Problem& problem, base::WallTime now);
+
+// Returns one problem that stands for all: the first one, with a count of the others. There must be
+// at least one.
+Problem combined(const std::vector<Problem>& problems);
 
 // Removes the Stalled and Reconciling conditions that an earlier pass set for apply problems. The
 // planner would otherwise take an existing Stalled to mean that a deadline has passed.
@@ -32,7 +35,7 @@ bool sameStatus(const base::Json& app, const base::Json& status);
 
 // Returns true if the problem changes the Ready condition's reason or message, which merits an
 // event.
-bool saysSomethingNew(const base::Json& app, const Problem& problem);
+bool changesReadyCondition(const api::Conditions& previous, const Problem& problem);
 
 kube::ApiResult<kube::ObjectPtr> writeStatus(kube::Client& client, const kube::Meta& app,
                                              const base::Json& status,

@@ -9,7 +9,7 @@
 namespace reconcile {
 namespace {
 
-// Told apart by their digest: a status is long.
+// api::CauseStatus apart by their digest: a status is long.
 size_t statusDigest(const std::string& app) {
     size_t digest = 0;
     kube::scanObject(app, [&](std::string_view key, std::string_view value) {

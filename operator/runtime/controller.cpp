@@ -79,8 +79,8 @@ void Controller::stop() {
     impl_->workers.clear();
 }
 
-void Controller::viewMoved(const std::string& plural) {
-    impl_->core.viewMoved(plural);
+void Controller::cacheAdvanced(const std::string& plural) {
+    impl_->core.cacheAdvanced(plural);
 }
 
 std::optional<kube::ObjectKey> Controller::hung() const {

@@ -124,7 +124,7 @@ class Controller {
     void stop();
     // Signals that the cache of this kind has advanced, so keys that wait for their own writes can
     // run now instead of at the next 100 ms check. Thread-safe.
-    void viewMoved(const std::string& plural);
+    void cacheAdvanced(const std::string& plural);
     // Returns a key whose reconcile is still running a full deadline after its stop request, if
     // any. Its worker is considered lost, and only a process restart recovers it. Thread-safe.
     std::optional<kube::ObjectKey> hung() const;

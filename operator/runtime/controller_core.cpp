@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <atomic>
 #include <exception>
+#include <format>
 #include <random>
 #include <utility>
 
@@ -31,14 +32,7 @@ std::chrono::milliseconds retryPause(int failures) {
 
 std::string newReconcileId() {
     thread_local std::mt19937_64 random{std::random_device{}()};
-    static const char* digits = "0123456789abcdef";
-    std::string id;
-    for (int word = 0; word < 2; ++word) {
-        for (uint64_t bits = random(), i = 0; i < 16; ++i, bits >>= 4U) {
-            id += digits[bits & 15U];
-        }
-    }
-    return id;
+    return std::format("{:016x}{:016x}", random(), random());
 }
 
 Metrics::Labels queueLabels(const std::string& name) {
@@ -159,7 +153,7 @@ void ControllerCore::run(const kube::ObjectKey& key, int priority) {
     if (!gateOpen(key, priority)) {
         return;
     }
-    if (auto pause = tooSoon(key); pause > 0ms) {
+    if (auto pause = rateLimitDelay(key); pause > 0ms) {
         queue_.addAfter(key, pause, priority);
         return;
     }
@@ -172,13 +166,13 @@ void ControllerCore::run(const kube::ObjectKey& key, int priority) {
 }
 
 // Each run pays for one interval from the end of the one before; `burst` of them may be in advance.
-std::chrono::milliseconds ControllerCore::tooSoon(const kube::ObjectKey& key) {
+std::chrono::milliseconds ControllerCore::rateLimitDelay(const kube::ObjectKey& key) {
     if (options_.interval <= 0ms) {
         return 0ms;
     }
     auto now = clock_.steady();
     std::lock_guard lock(mutex_);
-    auto& paid = paid_[key];
+    auto& paid = burstRestoredAt_[key];
     paid = std::max(paid, now);
     auto ahead = paid - now - options_.interval * (options_.burst - 1);
     if (ahead > base::SteadyTime::duration::zero()) {
@@ -191,11 +185,11 @@ std::chrono::milliseconds ControllerCore::tooSoon(const kube::ObjectKey& key) {
 
 // What is paid up is as good as unknown. Seldom: each walk pays for the entries added since.
 void ControllerCore::forgetIdle(base::SteadyTime now) {
-    if (paid_.size() < forgetAt_) {
+    if (burstRestoredAt_.size() < forgetAt_) {
         return;
     }
-    std::erase_if(paid_, [&](const auto& entry) { return entry.second <= now; });
-    forgetAt_ = std::max<size_t>(1024, paid_.size() * 2);
+    std::erase_if(burstRestoredAt_, [&](const auto& entry) { return entry.second <= now; });
+    forgetAt_ = std::max<size_t>(1024, burstRestoredAt_.size() * 2);
 }
 
 void ControllerCore::dropReached(Gate& gate) const {
@@ -204,7 +198,7 @@ void ControllerCore::dropReached(Gate& gate) const {
     });
 }
 
-void ControllerCore::viewMoved(const std::string& plural) {
+void ControllerCore::cacheAdvanced(const std::string& plural) {
     std::lock_guard lock(mutex_);
     for (auto it = parked_.begin(); it != parked_.end();) {
         auto gate = gates_.find(*it);
@@ -320,7 +314,8 @@ void ControllerCore::settle(const kube::ObjectKey& key, int priority, const Outc
     }
 }
 
-void ControllerCore::sayFailed(const Outcome& outcome, std::chrono::milliseconds pause) const {
+void ControllerCore::logFailedOutcome(const Outcome& outcome,
+                                      std::chrono::milliseconds pause) const {
     if (!abandon_.stop_requested()) {
         base::logWarning(
             "reconcile failed, it will be tried again",
@@ -341,7 +336,7 @@ void ControllerCore::again(const kube::ObjectKey& key, int priority, const Outco
     } else {
         count_.error.add();
         count_.errors.add();
-        sayFailed(outcome, pause);
+        logFailedOutcome(outcome, pause);
     }
     enqueue(key, pause, priority);
 }

@@ -29,7 +29,7 @@ class ControllerCore {
 
     // Signals that the cache of this kind has advanced, so keys that wait for their own writes may
     // run.
-    void viewMoved(const std::string& plural);
+    void cacheAdvanced(const std::string& plural);
 
     // Reconciles the first ready key. Returns false if no key is ready.
     bool step();
@@ -73,10 +73,10 @@ class ControllerCore {
     Outcome guarded(const kube::ObjectKey& key, const ReconcileContext& context);
     void settle(const kube::ObjectKey& key, int priority, const Outcome& outcome);
     void again(const kube::ObjectKey& key, int priority, const Outcome& outcome);
-    void sayFailed(const Outcome& outcome, std::chrono::milliseconds pause) const;
+    void logFailedOutcome(const Outcome& outcome, std::chrono::milliseconds pause) const;
     bool gateOpen(const kube::ObjectKey& key, int priority);
     void dropReached(Gate& gate) const;
-    std::chrono::milliseconds tooSoon(const kube::ObjectKey& key);
+    std::chrono::milliseconds rateLimitDelay(const kube::ObjectKey& key);
     void forgetIdle(base::SteadyTime now);
     void wrote(const kube::ObjectKey& key, const std::string& plural, const std::string& version);
 
@@ -93,10 +93,11 @@ class ControllerCore {
     std::mutex mutex_;
     std::map<kube::ObjectKey, int> failures_;
     std::map<kube::ObjectKey, Gate> gates_;
-    std::set<kube::ObjectKey> parked_;                  // keys that wait for their own writes
-    std::map<kube::ObjectKey, base::SteadyTime> paid_;  // when each key's burst is fully restored
-    size_t forgetAt_ = 1024;                            // the size at which `paid_` is pruned
-    std::map<int, Gauge> depth_;                        // queue depth gauges, by priority
+    std::set<kube::ObjectKey> parked_;  // keys that wait for their own writes
+    std::map<kube::ObjectKey, base::SteadyTime>
+        burstRestoredAt_;         // when each key's burst is fully restored
+    size_t forgetAt_ = 1024;      // the size at which `burstRestoredAt_` is pruned
+    std::map<int, Gauge> depth_;  // queue depth gauges, by priority
     int active_ = 0;
 };
 

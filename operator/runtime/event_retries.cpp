@@ -24,9 +24,9 @@ std::chrono::milliseconds pauseAfter(int tries, const kube::ApiError& error) {
 
 }  // namespace
 
-base::SteadyTime EventRetries::restEnd(const std::string& namespace_) const {
+base::SteadyTime EventRetries::pauseEndOf(const std::string& namespace_) const {
     const auto own = timedOut_.find(namespace_);
-    return own == timedOut_.end() ? restsUntil_ : std::max(restsUntil_, own->second);
+    return own == timedOut_.end() ? pausedUntil_ : std::max(pausedUntil_, own->second);
 }
 
 EventRetries::Fate EventRetries::take(const Request& request, base::SteadyTime now) {
@@ -35,22 +35,22 @@ EventRetries::Fate EventRetries::take(const Request& request, base::SteadyTime n
         known->second.request.body.update(request.body);
         return Fate::Later;
     }
-    if (now >= restEnd(request.key.namespace_)) {
+    if (now >= pauseEndOf(request.key.namespace_)) {
         return Fate::Now;
     }
-    if (waiting_.size() >= (now < restsUntil_ ? kMost : kMost / 2)) {
+    if (waiting_.size() >= (now < pausedUntil_ ? kMost : kMost / 2)) {
         return Fate::Full;
     }
-    waiting_[request.key] = {.request = request, .tries = 0, .due = restsUntil_};
+    waiting_[request.key] = {.request = request, .tries = 0, .due = pausedUntil_};
     return Fate::Later;
 }
 
 std::optional<EventRetries::Request> EventRetries::due(base::SteadyTime now) const {
-    if (now < restsUntil_) {
+    if (now < pausedUntil_) {
         return std::nullopt;
     }
     for (const auto& [key, waiting] : waiting_) {
-        if (waiting.due <= now && restEnd(key.namespace_) <= now) {
+        if (waiting.due <= now && pauseEndOf(key.namespace_) <= now) {
             return waiting.request;
         }
     }
@@ -76,7 +76,7 @@ bool EventRetries::failed(const Request& request, const kube::ApiError& error,
     auto pause = pauseAfter(waiting.tries, error);
     waiting.due = now + pause;
     if (error.is(kube::ErrorKind::Unreachable)) {
-        restsUntil_ = waiting.due;
+        pausedUntil_ = waiting.due;
     }
     if (!error.transient() || waiting.tries >= kTries) {
         waiting_.erase(request.key);
@@ -86,7 +86,7 @@ bool EventRetries::failed(const Request& request, const kube::ApiError& error,
 }
 
 void EventRetries::rush() {
-    restsUntil_ = {};
+    pausedUntil_ = {};
     for (auto& [key, waiting] : waiting_) {
         waiting.due = {};
     }
@@ -95,7 +95,7 @@ void EventRetries::rush() {
 std::optional<base::SteadyTime> EventRetries::next() const {
     std::optional<base::SteadyTime> out;
     for (const auto& [key, waiting] : waiting_) {
-        auto due = std::max(waiting.due, restEnd(key.namespace_));
+        auto due = std::max(waiting.due, pauseEndOf(key.namespace_));
         out = out ? std::min(*out, due) : due;
     }
     return out;

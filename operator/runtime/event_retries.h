@@ -46,11 +46,11 @@ class EventRetries {
         base::SteadyTime due;
     };
 
-    base::SteadyTime restEnd(const std::string& namespace_) const;
+    base::SteadyTime pauseEndOf(const std::string& namespace_) const;
 
     std::map<kube::ObjectKey, Waiting> waiting_;
     std::map<std::string, base::SteadyTime> timedOut_;  // when each namespace's pause ends
-    base::SteadyTime restsUntil_{};  // when the pause for an unreachable server ends
+    base::SteadyTime pausedUntil_{};  // when the pause for an unreachable server ends
 };
 
 }  // namespace runtime

@@ -1,8 +1,7 @@
 #include "runtime/event_series.h"
 
 #include <algorithm>
-#include <array>
-#include <cstdio>
+#include <format>
 #include <functional>
 
 #include "base/text.h"
@@ -29,9 +28,7 @@ std::string EventSeries::newName(const std::string& object, base::WallTime wall)
     auto stamp =
         std::chrono::duration_cast<std::chrono::nanoseconds>(wall.time_since_epoch()).count();
     lastStamp_ = std::max<int64_t>(stamp, lastStamp_ + 1);
-    std::array<char, 24> hex{};
-    std::snprintf(hex.data(), hex.size(), ".%llx", static_cast<unsigned long long>(lastStamp_));
-    return base::cutUtf8(object, kMaxObjectName) + hex.data();
+    return std::format("{}.{:x}", base::cutUtf8(object, kMaxObjectName), lastStamp_);
 }
 
 std::optional<EventSeries::Request> EventSeries::add(const Event& event, base::SteadyTime now,

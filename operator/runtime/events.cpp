@@ -152,7 +152,7 @@ kube::ApiResult<kube::ObjectPtr> EventRecorder::Impl::send(const EventSeries::Re
                                : client.patch(kEvents, request.key, kube::PatchType::MergePatch,
                                               request.body, limit.token());
     if (!sent && limit.passed()) {
-        return base::failWith(
+        return std::unexpected(
             kube::ApiError{.kind = kube::ErrorKind::Timeout, .message = "no answer in time"});
     }
     return sent;

@@ -13,8 +13,8 @@ kube::ApiResult<kube::ObjectPtr> replace(kube::Client& client, const kube::Resou
                                          const std::stop_token& stop) {
     if (seen.resourceVersion.empty()) {
         // Without the lock the patch would take away what others put there meanwhile.
-        return base::failWith(kube::malformed("the finalizers of " + type.kind + " " +
-                                              seen.key.str() + " were seen at no version"));
+        return std::unexpected(kube::malformed("the finalizers of " + type.kind + " " +
+                                               seen.key.str() + " were seen at no version"));
     }
     base::Json patch{
         {"metadata", {{"resourceVersion", seen.resourceVersion}, {"finalizers", names}}}};

@@ -4,6 +4,7 @@
 
 #include <array>
 #include <cstdlib>
+#include <format>
 #include <fstream>
 #include <random>
 
@@ -37,12 +38,7 @@ std::string ownName() {
 
 std::string newIdentity() {
     std::random_device random;
-    static const char* digits = "0123456789abcdef";
-    std::string id = ownName() + "_";
-    for (int i = 0; i < 16; ++i) {
-        id += digits[random() & 15U];
-    }
-    return id;
+    return std::format("{}_{:08x}{:08x}", ownName(), random(), random());
 }
 
 }  // namespace runtime

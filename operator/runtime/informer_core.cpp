@@ -100,7 +100,7 @@ void InformerCore::step(const std::stop_token& stop) {
 void InformerCore::hand(const Watcher::Input& input) {
     Watcher::Outputs outputs;
     {
-        const std::lock_guard lock(asking_);
+        const std::lock_guard lock(watcherMutex_);
         outputs = watcher_.next(input, clock_.steady());
     }
     for (const auto& output : outputs) {

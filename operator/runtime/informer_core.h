@@ -104,7 +104,7 @@ class InformerCore {
     const Gauge objects_;
     Store store_;
     Watcher watcher_;
-    std::mutex asking_;  // guards `watcher_`, which the timer's thread also uses
+    std::mutex watcherMutex_;  // guards `watcher_`, which the timer's thread also uses
     std::vector<Informer::Handler> handlers_;
     std::vector<std::function<void()>> syncedHandlers_;
     std::vector<std::function<void()>> progressHandlers_;

@@ -129,8 +129,8 @@ void LeaderCore::say(bool ours) {
     const auto& error = election_.lastError();
     bool trouble = !ours && error && !error->is(kube::ErrorKind::Conflict) &&
                    !error->is(kube::ErrorKind::AlreadyExists);
-    if (trouble != saidTrouble_) {
-        saidTrouble_ = trouble;
+    if (trouble != loggedError_) {
+        loggedError_ = trouble;
         if (trouble) {
             base::logWarning("cannot reach the lease; trying again",
                              {{"lease", options_.lease.str()}, {"error", error->str()}});
@@ -139,8 +139,8 @@ void LeaderCore::say(bool ours) {
         }
     }
     auto holder = election_.holder();
-    if (!trouble && !holder.empty() && holder != saidHolder_) {
-        saidHolder_ = holder;
+    if (!trouble && !holder.empty() && holder != loggedHolder_) {
+        loggedHolder_ = holder;
         base::logInfo("the lease has a holder",
                       {{"lease", options_.lease.str()}, {"holder", holder}});
     }

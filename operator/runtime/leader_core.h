@@ -57,8 +57,8 @@ class LeaderCore {
     const std::unique_ptr<LeaseClient> leases_;
     Election election_;
     bool leads_ = false;
-    std::string saidHolder_;
-    bool saidTrouble_ = false;
+    std::string loggedHolder_;
+    bool loggedError_ = false;
     size_t countedSlowPaths_ = 0;
 };
 

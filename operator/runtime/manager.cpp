@@ -172,8 +172,9 @@ bool Manager::Impl::keepGoing(std::chrono::milliseconds patience) {
 
 void Manager::Impl::tellOfProgress(Informer& informer) {
     for (const auto& controller : controllers) {
-        informer.onProgress(
-            [to = controller.get(), plural = informer.type().plural] { to->viewMoved(plural); });
+        informer.onProgress([to = controller.get(), plural = informer.type().plural] {
+            to->cacheAdvanced(plural);
+        });
     }
 }
 

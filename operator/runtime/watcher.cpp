@@ -341,8 +341,8 @@ bool Watcher::worthAnotherTry(const kube::ApiError& error, const std::string& ve
         return saysNothing(error);
     }
     // A server that starts or changes its leader is over it soon, and spared a list.
-    serverErrors_ = version == erredAt_ ? serverErrors_ + 1 : 1;
-    erredAt_ = version;
+    serverErrors_ = version == serverErrorVersion_ ? serverErrors_ + 1 : 1;
+    serverErrorVersion_ = version;
     return serverErrors_ <= kServerErrorTries;
 }
 

@@ -168,8 +168,8 @@ class Watcher {
     State state_;
     bool streamedLists_ = true;                  // false if the server does not support WatchList
     std::optional<base::SteadyTime> expiredAt_;  // when the last 410 was received
-    std::string erredAt_;                        // the version of the last server error
-    int serverErrors_ = 0;                       // the number of server errors at `erredAt_`
+    std::string serverErrorVersion_;             // the version of the last server error
+    int serverErrors_ = 0;  // the number of server errors at `serverErrorVersion_`
 };
 
 // The two fields of a watch event, as views into its line. splitEvent() returns nullopt for an

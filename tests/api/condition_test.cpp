@@ -44,8 +44,9 @@ TEST(Condition, GoesAndIsGone) {
 TEST(Condition, JsonAndBack) {
     api::Conditions conditions;
     api::setCondition(conditions, ready("Unknown"), kStart);
-    EXPECT_EQ(api::parseConditions(api::toJson(conditions)), conditions);
-    EXPECT_TRUE(api::parseConditions(base::Json("none")).empty());
+    const auto written = api::toJson(api::StatusConditions{conditions});
+    EXPECT_EQ(api::fromJson<api::StatusConditions>(written).conditions, conditions);
+    EXPECT_TRUE(api::fromJson<api::StatusConditions>({{"conditions", "none"}}).conditions.empty());
 }
 
 }  // namespace

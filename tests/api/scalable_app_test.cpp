@@ -134,8 +134,8 @@ TEST(ScalableApp, PreviousConditionsAreKept) {
                       {"lastTransitionTime", "2026-01-01T00:00:00Z"}}});
     auto app = api::parseScalableApp(object);
     ASSERT_TRUE(app);
-    ASSERT_EQ(app->conditions.size(), 1U);
-    EXPECT_EQ(app->conditions[0].observedGeneration, 6);
+    ASSERT_EQ(app->status.conditions.size(), 1U);
+    EXPECT_EQ(app->status.conditions[0].observedGeneration, 6);
 }
 
 TEST(DidYouMean, FindsTheCloseOneOnly) {

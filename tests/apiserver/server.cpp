@@ -264,13 +264,13 @@ HttpResponse ApiServer::answer(const kube::HttpRequest& request, const Target& t
 kube::ApiResult<HttpResponse> ApiServer::send(const kube::HttpRequest& request,
                                               std::stop_token stop) {
     if (stop.stop_requested()) {
-        return base::failWith(cancelled());
+        return std::unexpected(cancelled());
     }
     auto done = exchange(request);
     if (done.response) {
         return std::move(*done.response);
     }
-    return base::failWith(std::move(*done.error));
+    return std::unexpected(std::move(*done.error));
 }
 
 kube::ApiResult<std::unique_ptr<WatchHandle>> ApiServer::openWatch(const std::string& target) {
@@ -279,17 +279,17 @@ kube::ApiResult<std::unique_ptr<WatchHandle>> ApiServer::openWatch(const std::st
         return std::move(opened.watch);
     }
     const auto& refused = opened.exchange;
-    return base::failWith(refused.error ? *refused.error
-                                        : kube::errorFromStatus(refused.response->status,
-                                                                refused.response->body,
-                                                                refused.response->retryAfter));
+    return std::unexpected(refused.error ? *refused.error
+                                         : kube::errorFromStatus(refused.response->status,
+                                                                 refused.response->body,
+                                                                 refused.response->retryAfter));
 }
 
 kube::ApiResult<void> ApiServer::stream(const kube::HttpRequest& request, const LineHandler& onLine,
                                         std::stop_token stop) {
     auto opened = openWatch(request.target);
     if (!opened) {
-        return base::failWith(opened.error());
+        return std::unexpected(opened.error());
     }
     auto& watch = **opened;
     while (!stop.stop_requested() && !watch.ended()) {
@@ -302,10 +302,10 @@ kube::ApiResult<void> ApiServer::stream(const kube::HttpRequest& request, const 
         watch.wait(stop, std::chrono::hours(1));
     }
     if (stop.stop_requested()) {
-        return base::failWith(cancelled());
+        return std::unexpected(cancelled());
     }
     auto error = watch.error();
-    return error ? kube::ApiResult<void>(base::failWith(*error)) : kube::ApiResult<void>();
+    return error ? kube::ApiResult<void>(std::unexpected(*error)) : kube::ApiResult<void>();
 }
 
 }  // namespace test

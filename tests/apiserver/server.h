@@ -66,7 +66,7 @@ enum class Defect {
     StatusThroughMain,       // A write to the main resource also changes the status.
     IgnoresPreconditions,    // Delete ignores its UID and version preconditions.
     NoInitialEventsEnd,      // A streamed list lacks its closing bookmark.
-    ForgetsLeavers,          // No DELETED event is sent when an object leaves a selector.
+    OmitsSelectorDeletes,    // No DELETED event is sent when an object leaves a selector.
     SkipsOverPages,          // A continued list shows changes made after its first page.
     FinalizersDoNotHold,     // Objects are deleted despite their finalizers.
     ExpiredAsEmpty,          // A watch from an expired version starts at the newest one.

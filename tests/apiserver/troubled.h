@@ -23,9 +23,9 @@ struct Trouble {
     bool paged = false;  // Rejects streamed lists, so that the client's paged list gets the fault.
 };
 
-class Troubled final : public kube::Transport {
+class FaultyTransport final : public kube::Transport {
   public:
-    explicit Troubled(std::shared_ptr<ApiServer> server) : server_(std::move(server)) {}
+    explicit FaultyTransport(std::shared_ptr<ApiServer> server) : server_(std::move(server)) {}
 
     void begin(Trouble trouble) {
         const std::lock_guard lock(mutex_);
@@ -53,11 +53,11 @@ class Troubled final : public kube::Transport {
             return server_->stream(request, onLine, std::move(stop));
         }
         if (trouble->paged) {
-            return base::failWith(kube::errorFromStatus(400, "no streamed lists"));
+            return std::unexpected(kube::errorFromStatus(400, "no streamed lists"));
         }
         const auto answer = suffer(*trouble, stop);
-        return base::failWith(answer ? kube::errorFromStatus(answer->status, answer->body)
-                                     : answer.error());
+        return std::unexpected(answer ? kube::errorFromStatus(answer->status, answer->body)
+                                      : answer.error());
     }
 
   private:
@@ -79,7 +79,7 @@ class Troubled final : public kube::Transport {
         std::condition_variable_any never;
         std::unique_lock lock(mutex_);
         never.wait(lock, stop, [] { return false; });
-        return base::failWith(
+        return std::unexpected(
             kube::ApiError{.kind = kube::ErrorKind::Cancelled, .message = "stopped"});
     }
 

@@ -118,7 +118,7 @@ std::string ApiServer::lineOf(const Watch& watch, const Change& change) const {
     if (is) {
         return eventLine(was ? "MODIFIED" : "ADDED", *change.after);
     }
-    if (!was || (change.after != nullptr && this->is(Defect::ForgetsLeavers))) {
+    if (!was || (change.after != nullptr && this->is(Defect::OmitsSelectorDeletes))) {
         return "";
     }
     Json last = *change.before;

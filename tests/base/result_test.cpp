@@ -17,15 +17,15 @@ TEST(Result, HoldsAValueOrAnError) {
     auto good = parse(true);
     ASSERT_TRUE(good.ok());
     EXPECT_EQ(*good, 7);
-    EXPECT_EQ(good.valueOr(1), 7);
+    EXPECT_EQ(good.value_or(1), 7);
     auto bad = parse(false);
     ASSERT_FALSE(bad);
     EXPECT_EQ(bad.error().message, "no number");
-    EXPECT_EQ(bad.valueOr(1), 1);
+    EXPECT_EQ(bad.value_or(1), 1);
 }
 
 TEST(Result, OfAnErrorTypeThatIsItselfAValueTypeIsNotConfused) {
-    base::Result<std::string, std::string> bad = base::failWith(std::string("e"));
+    base::Result<std::string, std::string> bad = std::unexpected(std::string("e"));
     EXPECT_FALSE(bad.ok());
     base::Result<std::string, std::string> good = std::string("v");
     EXPECT_TRUE(good.ok());
@@ -38,8 +38,16 @@ TEST(Result, MovesWhatCannotBeCopied) {
 }
 
 TEST(Result, AskingForWhatIsNotThereThrows) {
-    EXPECT_THROW(parse(false).value(), std::bad_variant_access);
-    EXPECT_THROW(static_cast<void>(parse(true).error()), std::bad_variant_access);
+    EXPECT_THROW(static_cast<void>(parse(false).value()), std::bad_expected_access<base::Error>);
+    EXPECT_THROW(static_cast<void>(parse(true).error()), std::logic_error);
+}
+
+TEST(Result, DereferencingAFailureThrows) {
+    using Thrown = std::bad_expected_access<base::Error>;
+    const base::Result<std::string> failed = base::fail("no text");
+    EXPECT_THROW(static_cast<void>(*failed), Thrown);
+    EXPECT_THROW(static_cast<void>(failed->size()), Thrown);
+    EXPECT_THROW(static_cast<void>(*parse(false)), Thrown);
 }
 
 TEST(Status, IsGoodByItself) {

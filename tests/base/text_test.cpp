@@ -17,4 +17,21 @@ TEST(CutUtf8, NeverSplitsACharacter) {
     EXPECT_EQ(base::cutUtf8("a€b", 9), "a€b");
 }
 
+TEST(Utf8, TheFirstInvalidSequenceIsFound) {
+    EXPECT_TRUE(base::isUtf8(""));
+    EXPECT_TRUE(base::isUtf8("a€\U0001F600"));
+    // Windows-1252, a cut character, an overlong form and a surrogate
+    for (const char* invalid : {"\xe9 ", "\xe2\x82", "\xe0\x80\x80", "\xed\xa0\x80"}) {
+        EXPECT_EQ(base::findInvalidUtf8(std::string("€") + invalid), 3U);
+    }
+}
+
+TEST(Utf8, ACodePointIsAppended) {
+    std::string text;
+    for (const char32_t codePoint : std::u32string(U"aé€\U0001F600")) {
+        base::appendUtf8(text, codePoint);
+    }
+    EXPECT_EQ(text, "aé€\U0001F600");
+}
+
 }  // namespace

@@ -8,7 +8,7 @@
 // NOLINTNEXTLINE(bugprone-exception-escape): an exception fails the test that called it
 int main() {
     const std::string text(std::istreambuf_iterator<char>(std::cin), {});
-    const auto app = api::parseScalableApp(base::parseJson(text).valueOr(base::Json()));
+    const auto app = api::parseScalableApp(base::parseJson(text).value_or(base::Json()));
     if (!app) {
         std::cerr << app.error().message << "\n";
         return 2;

@@ -48,8 +48,7 @@ struct ControlledRun {
     std::string outcome(Requests requests) {
         std::optional<base::WallTime> faultAt;
         cluster.eachTurn = [&] {
-            faultAt = faultAt ? faultAt
-                              : run::parseStatus(object().value("status", base::Json())).intentAt;
+            faultAt = faultAt ? faultAt : api::statusIn<run::Status>(object()).intentAt;
         };
         cluster.traffic = [&](probe::Second& second) {
             fail(second, usualErrors, probe::Outcome::Status5xx);

@@ -67,7 +67,7 @@ TEST_P(Deleted, ARunThatIsOverIsNotHeld) {
     EXPECT_TRUE(was) << "nothing to test: it was never held";
 }
 
-INSTANTIATE_TEST_SUITE_P(All, Deleted, ::testing::ValuesIn(chaos::fake::faultsThatHold()),
+INSTANTIATE_TEST_SUITE_P(All, Deleted, ::testing::ValuesIn(chaos::fake::lastingFaults()),
                          chaos::fake::nameOfCase);
 
 std::optional<std::string> finalizer(const Cluster& cluster) {

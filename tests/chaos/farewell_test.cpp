@@ -63,7 +63,7 @@ TEST_P(Leaving, WithoutAChaosProcessItIsTakenBackAllTheSame) {
     expectNothingHeld();
 }
 
-INSTANTIATE_TEST_SUITE_P(All, Leaving, ::testing::ValuesIn(chaos::fake::faultsThatHold()),
+INSTANTIATE_TEST_SUITE_P(All, Leaving, ::testing::ValuesIn(chaos::fake::lastingFaults()),
                          chaos::fake::nameOfCase);
 
 TEST(LeavingInPeace, WhatCannotBeTakenBackIsWaitedFor) {

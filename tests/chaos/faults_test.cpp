@@ -394,7 +394,7 @@ TEST(PlantedFault, ADriverThatLiesProvesNothing) {
 
 TEST(PlantedFault, AContainerThatWasNeverRestartedProvesNothing) {
     Cluster cluster;
-    cluster.kubeletSleeps = true;
+    cluster.kubeletIgnoresImages = true;
     prepare(cluster, faultCase("ContainerKill"));
     cluster.drive();
     EXPECT_EQ(stringAt(cluster.runs()[0], "/status/verdict"), "Inconclusive")

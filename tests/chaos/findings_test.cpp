@@ -310,7 +310,7 @@ TEST_F(LastingFault, ShowsACpuLimitOnlyInTheTierThatGaveWay) {
     auto& ramp = status.ramp.emplace();
     ramp.steps = {{.requestsPerSecond = 80}};
     ramp.strains = {{.tier = "Web",
-                     .kind = run::StrainKind::CpuLimit,
+                     .kind = run::StrainKind::CPULimit,
                      .message = "pod a used 99 % of its CPU limit"}};
     EXPECT_EQ(found(), "") << "every step held";
     ramp.firstTier = "Database";

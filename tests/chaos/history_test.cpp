@@ -19,10 +19,10 @@ Json ended(int day, const char* verdict, int64_t took = 3000) {
               {"measurements", {{"wholeAfterDeleteMilliseconds", took}}}}}};
 }
 
-std::vector<std::string> names(const std::vector<Json>& runs) {
+std::vector<std::string> names(const std::vector<report::RunResult>& runs) {
     std::vector<std::string> out;
     for (const auto& run : runs) {
-        out.push_back(base::textAt(run, "/metadata/name"));
+        out.push_back(base::textAt(*run.object, "/metadata/name"));
     }
     return out;
 }
@@ -31,12 +31,13 @@ TEST(History, OnlyTheTimeOfWhichEveryRunIsThereCounts) {
     // Three Resilient ones are kept: those before the fourth may be gone.
     std::vector<Json> runs{ended(1, "Failed"),    ended(3, "Failed"), ended(4, "Resilient"),
                            ended(5, "Resilient"), ended(6, "Failed"), ended(7, "Resilient")};
-    EXPECT_EQ(names(report::complete(runs, 3, 10)),
+    EXPECT_EQ(names(report::complete(report::resultsOf(runs), 3, 10)),
               (std::vector<std::string>{"n-4", "n-5", "n-6", "n-7"}));
-    EXPECT_EQ(report::complete(runs, 10, 10).size(), 6U);
-    EXPECT_TRUE(report::complete(runs, 10, 0).empty()) << "who failed is not known";
+    EXPECT_EQ(report::complete(report::resultsOf(runs), 10, 10).size(), 6U);
+    EXPECT_TRUE(report::complete(report::resultsOf(runs), 10, 0).empty())
+        << "who failed is not known";
     runs.push_back({{"metadata", {{"name", "on"}}}, {"status", {{"phase", "Observing"}}}});
-    EXPECT_EQ(report::complete(runs, 10, 10).size(), 6U);
+    EXPECT_EQ(report::complete(report::resultsOf(runs), 10, 10).size(), 6U);
 }
 
 TEST(History, LaterRunsAreHeldAgainstThoseThatWereAccepted) {
@@ -46,24 +47,23 @@ TEST(History, LaterRunsAreHeldAgainstThoseThatWereAccepted) {
     for (int day = 1; day <= 6; ++day) {
         runs.push_back(ended(day, "Resilient"));
     }
-    Json status = Json::object();
+    ScheduleStatus status;
     report::addHistory(schedule, runs, status);
-    EXPECT_EQ(status["statistics"]["judged"], 6);
-    EXPECT_FALSE(status.contains("accepted") || status.contains("regression"));
+    EXPECT_EQ(status.statistics->judged, 6);
+    EXPECT_FALSE(status.accepted || status.regression);
 
     schedule["metadata"]["annotations"][kAcceptAnnotation] = "2026-01-06T12:00:00Z";
     report::addHistory(schedule, runs, status);
-    EXPECT_EQ(status["accepted"]["resilient"], 6);
-    EXPECT_EQ(status["regression"]["verdict"], "Unknown");
+    EXPECT_EQ(status.accepted->statistics.resilient, 6);
+    EXPECT_EQ(api::word(status.regression->verdict), "Unknown");
 
-    schedule["status"] = status;
     for (int day = 7; day <= 12; ++day) {
         runs.push_back(ended(day, "Failed"));
     }
     report::addHistory(schedule, runs, status);
-    EXPECT_EQ(status["statistics"]["judged"], 12);
-    EXPECT_EQ(status["accepted"]["judged"], 6) << "what was accepted stays";
-    EXPECT_EQ(status["regression"]["verdict"], "Worse");
+    EXPECT_EQ(status.statistics->judged, 12);
+    EXPECT_EQ(status.accepted->statistics.judged, 6) << "what was accepted stays";
+    EXPECT_EQ(api::word(status.regression->verdict), "Worse");
 }
 
 TEST(History, ABaselineHoldsOnlyForItsExperiment) {
@@ -75,6 +75,7 @@ TEST(History, ABaselineHoldsOnlyForItsExperiment) {
             {"spec", {{"successfulRunsHistoryLimit", 50}}}};
         std::vector<Json> runs;
         int64_t generation = 0;
+        ScheduleStatus status;
         const auto runSix = [&](const Json& experiment, int firstDay, int64_t took) {
             schedule["spec"]["experiment"] = experiment;
             schedule["metadata"]["generation"] = ++generation;
@@ -82,15 +83,13 @@ TEST(History, ABaselineHoldsOnlyForItsExperiment) {
                 runs.push_back(ended(day, "Resilient", took));
                 runs.back()["spec"] = experiment;
             }
-            Json status = Json::object();
             report::addHistory(schedule, runs, status);
-            schedule["status"] = status;
-            return base::textAt(status, "/regression/verdict");
+            return api::word(status.regression->verdict);
         };
         runSix(web, 1, 3000);
         if (storedBy06) {
-            schedule["status"]["accepted"].erase("experimentHash");
-            schedule["status"]["accepted"].erase("generation");
+            status.accepted.edit().experimentHash.clear();
+            status.accepted.edit().generation.reset();
         } else {
             runs.clear();
         }
@@ -103,9 +102,9 @@ TEST(History, ABaselineHoldsOnlyForItsExperiment) {
 
 TEST(History, WhatIsNoTimeAcceptsNothing) {
     Json schedule{{"metadata", {{"annotations", {{kAcceptAnnotation, "yes"}}}}}};
-    Json status = Json::object();
+    ScheduleStatus status;
     report::addHistory(schedule, {ended(1, "Resilient")}, status);
-    EXPECT_FALSE(status.contains("accepted"));
+    EXPECT_FALSE(status.accepted);
 }
 
 }  // namespace

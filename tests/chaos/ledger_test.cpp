@@ -27,7 +27,7 @@ TEST(Records, KnowEachOnceAndWhatOthersLack) {
     EXPECT_TRUE(one.add(1000));
     EXPECT_FALSE(one.add(64)) << "it was there";
     EXPECT_FALSE(one.add(-1));
-    EXPECT_FALSE(one.add(kMostRecords));
+    EXPECT_FALSE(one.add(kMaxRecords));
     EXPECT_EQ(one.count(), 3);
     Records other;
     other.add(64);

@@ -27,7 +27,7 @@ std::optional<run::LoadStepMeasure> measuredWithErrorsUntil(int64_t end) {
     ended.status.measurements.emplace();
     ended.status.observedUntil = fake::kStart + 70s;
     faults::loadStep().conclude({ended, seen}, ended.status);
-    return run::parseStatus(run::toJson(ended.status))
+    return api::fromJson<run::Status>(api::toJson(ended.status))
         .measurements.value_or(run::Measurements())
         .loadStep;
 }

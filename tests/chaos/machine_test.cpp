@@ -73,19 +73,40 @@ TEST(Machine, TheSameSeedIsTheSamePod) {
 TEST(Machine, TheStatusSurvivesBeingStoredAtEveryStep) {
     World world;
     world.eachLook = [](World& w) {
-        auto stored = base::parseJson(base::dumpJson(run::toJson(w.run.status)));
+        auto stored = base::parseJson(base::dumpJson(api::toJson(w.run.status)));
         ASSERT_TRUE(stored);
-        EXPECT_EQ(run::parseStatus(*stored), w.run.status);
+        EXPECT_EQ(api::fromJson<run::Status>(*stored), w.run.status);
     };
     world.runToEnd();
     EXPECT_TRUE(world.over());
 }
 
+TEST(Machine, StoresAGradeForEachReason) {
+    World world;
+    world.run.status.busy = "a backup runs";
+    world.runToEnd();
+    const auto stored = api::fromJson<run::Status>(api::toJson(world.run.status));
+    ASSERT_GT(stored.reasons.size(), 1U);
+    EXPECT_EQ(stored.grades, std::vector(stored.reasons.size(), run::Grade::Holds))
+        << reasons(world);
+
+    World aborted;
+    aborted.run.abort = "enough";
+    aborted.runToEnd();
+    EXPECT_EQ(aborted.run.status.grades, std::vector{run::Grade::Unknown});
+}
+
+TEST(Machine, AGradeOfANewerReleaseKeepsItsPosition) {
+    const base::Json stored{{"grades", base::Json::array({"Newer", "Broken"})}};
+    EXPECT_EQ(api::fromJson<run::Status>(stored).grades,
+              (std::vector{run::Grade::Unknown, run::Grade::Broken}));
+}
+
 TEST(Machine, TheStatusKnowsNoTimeFinerThanItStores) {
     base::Json stored{{"startedAt", "2026-11-21T17:00:00.000000145Z"},
                       {"readiness", {{{"time", "2026-11-21T17:00:00.000001999Z"}, {"ready", 2}}}}};
-    auto status = run::parseStatus(stored);
-    EXPECT_EQ(run::parseStatus(run::toJson(status)), status);
+    auto status = api::fromJson<run::Status>(stored);
+    EXPECT_EQ(api::fromJson<run::Status>(api::toJson(status)), status);
 }
 
 TEST(Machine, AnAppThatIsNotOptedInIsNeverTouched) {

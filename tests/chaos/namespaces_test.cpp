@@ -20,11 +20,12 @@ namespace chaos::fake {
 namespace {
 
 // Requests that match get no answer, as with an admission webhook that hangs.
-class HangingRequests : public test::ToServer {
+class HangingRequests : public test::ForwardingTransport {
   public:
     HangingRequests(std::shared_ptr<test::ApiServer> server, const std::string& method,
                     const std::string& path)
-        : ToServer(std::move(server)), pattern_("^" + method + " .*/namespaces/bad/" + path) {}
+        : ForwardingTransport(std::move(server)),
+          pattern_("^" + method + " .*/namespaces/bad/" + path) {}
 
     kube::ApiResult<kube::HttpResponse> send(const kube::HttpRequest& request,
                                              std::stop_token stop) override {
@@ -35,7 +36,7 @@ class HangingRequests : public test::ToServer {
             ++count;
             std::condition_variable_any().wait(lock, stop, [] { return false; });
         }
-        return ToServer::send(request, stop);
+        return ForwardingTransport::send(request, stop);
     }
 
     std::atomic<int> count = 0;

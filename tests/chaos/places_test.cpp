@@ -79,8 +79,8 @@ TEST(Places, AreBoundedHoweverManyZonesThereAre) {
         app.zones.push_back("zone" + std::to_string(i));
         pods.push_back(fake::pod(i, app.zones.back()));
     }
-    EXPECT_EQ(probes::placesOf(app, pods, "/").size(), probes::kMostPlaces);
-    EXPECT_LE(probes::kMostPlaces, probe::kMostViews);
+    EXPECT_EQ(probes::placesOf(app, pods, "/").size(), probes::kMaxPlaces);
+    EXPECT_LE(probes::kMaxPlaces, probe::kMaxViews);
 }
 
 TEST(Places, GetATenthOfTheLoadAndNeverMoreThanIt) {

@@ -10,6 +10,8 @@
 #include <future>
 #include <sstream>
 
+#include "kube/environment.h"
+
 namespace {
 
 using namespace std::chrono_literals;
@@ -47,6 +49,13 @@ TEST_F(PowerCommandTest, IsCalledWithItsWordsAndTheNode) {
     PowerCommand cable(folder_ + "/switch node", 60s, {.on = "heal", .off = "cut"});
     EXPECT_TRUE(cable.set("kn2", false, {}));
     EXPECT_EQ(content("said"), "node off kn1\nnode on kn1\nnode cut kn2\n");
+}
+
+TEST_F(PowerCommandTest, GetsTheOriginalCertificateAuthorities) {
+    const auto original = kube::originalEnvironment()["SSL_CERT_FILE"];
+    kube::useOwnTrustOnly();
+    EXPECT_TRUE(PowerCommand(script("echo \"$SSL_CERT_FILE\" >said"), 60s).set("kn1", true, {}));
+    EXPECT_EQ(content("said"), original + "\n");
 }
 
 TEST_F(PowerCommandTest, WhatItSaysWhenItFailsIsForTheLogAlone) {

@@ -246,7 +246,7 @@ TEST(Repair, ReplacesTheWebPodsOneAtATime) {
     EXPECT_FALSE(site.run.status.recovery.value().harmRemains);
     EXPECT_EQ(fewest, 2);
     EXPECT_EQ(site.oldPods("workers"), 2);
-    EXPECT_EQ(run::parseStatus(run::toJson(site.run.status)), site.run.status);
+    EXPECT_EQ(api::fromJson<run::Status>(api::toJson(site.run.status)), site.run.status);
 }
 
 TEST(Repair, ReplacesOnlyTheWorkersThatTakeNoJobs) {
@@ -305,6 +305,7 @@ TEST(Repair, FollowsAnAbortForTooManyErrors) {
     site.run.spec.safety.abortErrorPercent = 50;
     neverReconnects(site);
     EXPECT_EQ(site.outcome(), "Failed TooManyErrors, ClientDoesNotReconnect");
+    EXPECT_EQ(site.run.status.grades.at(0), run::Grade::Broken);
     EXPECT_FALSE(site.run.status.recovery.value().harmRemains);
 }
 

@@ -4,6 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <format>
 #include <fstream>
 #include <limits>
 
@@ -43,10 +44,10 @@ Json zoneOutage(int64_t starvedSeconds = 0) {
                  {"expectations", {{"webErrorPercent", 0}, {"redundancyRestoredSeconds", 60}}}});
     cluster.drive();
     auto run = cluster.runs().at(0);
-    auto status = run::parseStatus(run["status"]);
+    auto status = api::statusIn<run::Status>(run);
     status.measurements->views.push_back(
         {.name = "web-z2", .requests = 105, .failed = 77, .failedBefore = 1});
-    run["status"] = run::toJson(status);
+    run["status"] = api::toJson(status);
     return run;
 }
 
@@ -81,11 +82,12 @@ TEST(Report, EveryFormatWarnsOfAStarvedObserverBeforeTheVerdict) {
 
 // With all that a run can say about the whole application.
 Json leftBroken(Json object) {
-    auto status = run::parseStatus(object["status"]);
+    auto status = api::statusIn<run::Status>(object);
     const run::Harm harm{.message = "every request fails"};
     status.verdict = run::Verdict::Failed;
     status.reason = "NotRecovered";
     status.reasons = {"it does not work again"};
+    status.grades = {run::Grade::Broken};
     status.findings = {
         {"JobsLost", "37 <i>jobs", "acknowledge later", "docs/findings.md#jobslost"}};
     status.caveats = {"a doubt"};
@@ -96,7 +98,7 @@ Json leftBroken(Json object) {
         .closing = run::Closing{.outcome = run::ClosingOutcome::Failed,
                                 .counts = {{"done", "order", 534, 571, 580}}},
         .harmRemains = true};
-    object["status"] = run::toJson(status);
+    object["status"] = api::toJson(status);
     return object;
 }
 
@@ -234,11 +236,53 @@ TEST(Report, ForABuildServerInconclusiveIsNoPass) {
     document["verdict"] = "Failed";
     document["reasons"] = {"webErrorPercent 0 is broken during the fault: 3 %",
                            "redundancyRestoredSeconds 60 holds: ..."};
+    document["grades"] = {"Broken", "Holds"};
     auto text = report::junit({document});
     EXPECT_NE(text.find("tests=\"2\" failures=\"1\" errors=\"0\""), std::string::npos) << text;
     document["verdict"] = "Inconclusive";
     text = report::junit({document});
     EXPECT_NE(text.find("tests=\"1\" failures=\"0\" errors=\"1\""), std::string::npos) << text;
+}
+
+// Returns the report of a failed run. A run of 0.8 has no grades.
+Json failedRun(std::vector<std::string> reasons, std::vector<run::Grade> grades) {
+    run::Status status;
+    status.verdict = run::Verdict::Failed;
+    status.reasons = std::move(reasons);
+    status.grades = std::move(grades);
+    return report::document({{"status", api::toJson(status)}});
+}
+
+TEST(Report, MarksEachReasonByItsGradeAndNotByItsWords) {
+    using enum run::Grade;
+    const auto document =
+        failedRun({"a", "b", "c", "d", "e is broken"}, {Broken, Broken, Narrowly, Unknown, Holds});
+    EXPECT_EQ(document["grades"],
+              Json::array({"Broken", "Broken", "Narrowly", "Unknown", "Holds"}));
+    EXPECT_THAT(report::html(document),
+                testing::HasSubstr(R"(<li class="broken">b</li><li class="broken">c</li>)"
+                                   R"(<li class="open">d</li><li class="holds">e is broken</li>)"));
+    const auto xml = report::junit({document});
+    EXPECT_THAT(xml, testing::HasSubstr(R"(tests="5" failures="3" errors="1")"));
+    EXPECT_THAT(xml, testing::HasSubstr(R"(<error message="d"/>)"));
+}
+
+TEST(Report, GuessesTheGradesOfARunThatStoredNone) {
+    for (const auto& [reason, mark] :
+         {std::pair("the tier had not recovered by the end: 1 of 3 pods ready", "broken"),
+          {"lostWrites 0 is broken: 2 of 80 acknowledged writes were lost", "broken"},
+          {"lostWrites 0 is not known: the ledger did not read its records back", "open"},
+          {"it is not known whether the application recovers", "open"},
+          {"no journey order ended after the fault began", "open"},
+          {"closing check jobs did not run, because the application does not work", "open"},
+          {"closing check jobs has no result", "open"},
+          {"the tier had recovered 4.2 s after the delete", "holds"}}) {
+        const auto document =
+            failedRun({"maxErrorSeconds 5 is broken: errors lasted 40 s", reason}, {});
+        EXPECT_FALSE(document.contains("grades"));
+        EXPECT_THAT(report::html(document),
+                    testing::HasSubstr(std::format("<li class=\"{}\">{}</li>", mark, reason)));
+    }
 }
 
 TEST(Report, ARunThatGoesOnHasOneToo) {
@@ -257,12 +301,12 @@ TEST(Report, APictureOfWhatIsNoNumberLeavesItOut) {
                     {"failed", {"x", 1}},
                     {"p50Microseconds", {900, Json::object()}},
                     {"p99Microseconds", {false, 2000}}}}};
-    auto picture = report::timelinePicture(document);
+    auto picture = report::timelinePicture(report::Report(document));
     EXPECT_NE(picture.find("class=\"good\""), std::string::npos) << picture;
     EXPECT_NE(picture.find("class=\"blind\""), std::string::npos) << picture;
     for (int step : {0, -1}) {
         document["series"]["stepSeconds"] = step;
-        EXPECT_EQ(report::timelinePicture(document), "") << step;
+        EXPECT_EQ(report::timelinePicture(report::Report(document)), "") << step;
     }
 }
 
@@ -304,7 +348,7 @@ TEST(Statistics, LeavesOutWhatProvesNothing) {
 TEST(Statistics, CountsThatContradictEachOtherAreMadeToFit) {
     constexpr auto kMost = std::numeric_limits<int64_t>::max();
     auto read = [](int64_t judged, int64_t resilient) {
-        auto all = report::parseStatistics({{"judged", judged}, {"resilient", resilient}});
+        auto all = report::withConsistentCounts({.judged = judged, .resilient = resilient});
         return std::pair(all.judged, all.resilient);
     };
     EXPECT_EQ(read(7, 5), std::pair(int64_t{7}, int64_t{5}));
@@ -314,8 +358,8 @@ TEST(Statistics, CountsThatContradictEachOtherAreMadeToFit) {
     EXPECT_LT(read(kMost, 0).first, kMost);
 }
 
-report::Statistics set(int64_t failed, int64_t judged, int64_t p50, int64_t p95) {
-    report::Statistics out;
+Statistics set(int64_t failed, int64_t judged, int64_t p50, int64_t p95) {
+    Statistics out;
     out.judged = out.recovered = judged;
     out.resilient = judged - failed;
     out.p50Milliseconds = p50;
@@ -324,8 +368,8 @@ report::Statistics set(int64_t failed, int64_t judged, int64_t p50, int64_t p95)
 }
 
 TEST(Regression, IsWorseOnlyWhereChanceIsNoExcuse) {
-    auto verdict = [](const report::Statistics& accepted, const report::Statistics& now) {
-        return std::string(report::compare(accepted, now).verdict);
+    auto verdict = [](const Statistics& accepted, const Statistics& now) {
+        return api::word(report::compare(accepted, now).verdict);
     };
     auto before = set(0, 20, 2000, 3000);
     EXPECT_EQ(verdict(before, set(0, 20, 2000, 3000)), "Same");

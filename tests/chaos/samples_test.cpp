@@ -80,11 +80,11 @@ TEST(Samples, ViewsStandInTheOrderInWhichTheyWereNamed) {
 
 TEST(Samples, NoLogMakesViewsWithoutEnd) {
     std::string text;
-    for (size_t i = 0; i <= kMostViews; ++i) {
+    for (size_t i = 0; i <= kMaxViews; ++i) {
         text += writeSecond(second(0), "view" + std::to_string(i)) + "\n";
     }
     auto series = parseSeries(text);
-    EXPECT_EQ(series.views.size(), kMostViews);
+    EXPECT_EQ(series.views.size(), kMaxViews);
     EXPECT_EQ(series.malformed, 1);
 }
 

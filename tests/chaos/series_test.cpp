@@ -133,7 +133,8 @@ TEST(Series, EndsWithARunThatLeftTheApplicationBroken) {
         "findings": [{"reason": "JobsLost", "evidence": "37 jobs"}],
         "recovery": {"harm": [{"message": "every request fails"}], "harmRemains": true}})");
     const auto complete = [&](const char* field) {
-        return base::textAt(chaos::experimentStatus(experiment, {run}, {})["conditions"][0], field);
+        return base::textAt(
+            api::toJson(chaos::experimentStatus(experiment, {run}, {}))["conditions"][0], field);
     };
     EXPECT_EQ(complete("/reason"), "HarmRemains");
     EXPECT_NE(complete("/message").find("fails; to repair it: kubectl scalableapp restart shop"),

@@ -139,12 +139,15 @@ class StandingNotes : public testing::Test {
         lastRun["status"]["completedAt"] = base::formatTime(now);
         object["status"].erase("pendingNotifications");
         const std::vector<base::Json> runs(1, lastRun);
-        const auto timetable = schedule::timetableOf(object, now).value();
-        const auto seen = schedule::seenOf(object, timetable, runs, now);
-        object["status"] = schedule::statusOf({object, timetable, seen, {}, runs, true});
-        const auto* message = base::at(object, "/status/pendingNotifications/0");
-        return message == nullptr ? ""
-                                  : base::textAt(webhookMessage({"ns", "a"}, *message), "/text");
+        const auto stored = api::statusIn<ScheduleStatus>(object);
+        const auto timetable = schedule::timetableOf(object, stored, now).value();
+        const auto seen = schedule::seenOf(object, stored, timetable, runs, now);
+        object["status"] =
+            api::toJson(schedule::statusOf({object, stored, timetable, seen, {}, runs, true}));
+        const auto pending = api::statusIn<ScheduleStatus>(object).pendingNotifications;
+        return pending.empty()
+                   ? ""
+                   : base::textAt(webhookMessage({"ns", "a"}, pending.front()), "/text");
     }
 
     base::Json object;
@@ -157,12 +160,12 @@ TEST_F(StandingNotes, AreThoseOfTheLastConclusiveRunAndNoProblem) {
     finish(R"({"verdict": "Inconclusive"})");
     EXPECT_EQ(base::textAt(object, "/status/findings/0/reason"), "CPULimit");
     EXPECT_EQ(base::textAt(object, "/status/caveats/0"), "a doubt");
-    const auto conditions = api::parseConditions(base::arrayAt(object, "/status/conditions"));
+    const auto conditions = api::statusIn<api::StatusConditions>(object).conditions;
     const auto* verified = api::findCondition(conditions, "Verified");
     ASSERT_NE(verified, nullptr);
     EXPECT_EQ(verified->status, "True");
     EXPECT_THAT(verified->message, HasSubstr("; finding CPULimit: 90 %; caveat: a doubt"));
-    EXPECT_FALSE(schedule::problemOf(object));
+    EXPECT_FALSE(schedule::problemOf(api::statusIn<ScheduleStatus>(object)));
     finish("{}");
     EXPECT_THAT(base::dumpJson(object), AllOf(Not(HasSubstr("CPULimit")), Not(HasSubstr("doubt"))));
 }
@@ -276,7 +279,7 @@ TEST_F(ChaosWebhook, KeepsItsMessagesWhileTheReceiverIsDownAndRunsGoOn) {
 TEST(ChaosWebhookText, HasNoMentionLinkOrMarkupOfAUser) {
     const auto message = webhookMessage(
         {"ns", "a"},
-        {{"run", "a-1"}, {"verdict", "Failed"}, {"message", "`<!channel>\n@all [x](y)"}});
+        {.run = "a-1", .verdict = run::Verdict::Failed, .message = "`<!channel>\n@all [x](y)"});
     EXPECT_THAT(base::textAt(message, "/text"), HasSubstr("\n`'‹!channel›\\n@all [x](y)`\n"));
 }
 

@@ -15,8 +15,8 @@ using testing::Contains;
 using testing::HasSubstr;
 
 base::Json reportOf(const World& world) {
-    EXPECT_EQ(run::parseStatus(run::toJson(world.run.status)), world.run.status);
-    return report::document({{"status", run::toJson(world.run.status)}});
+    EXPECT_EQ(api::fromJson<run::Status>(api::toJson(world.run.status)), world.run.status);
+    return report::document({{"status", api::toJson(world.run.status)}});
 }
 
 // Steps of 10 s to 150, 250, 350 and 450 requests a second. `slowFrom`: a second of the ramp.
@@ -138,7 +138,7 @@ TEST(TierStrain, NamesATierOnlyIfItsOrderAndTimeAreClear) {
     ramp.strains.push_back(
         {"Database", run::StrainKind::Restarted, kStart + 4s, kStart + 4s, "db"});
     EXPECT_EQ(first(), "Database");
-    ramp.strains.back().kind = run::StrainKind::CpuLimit;
+    ramp.strains.back().kind = run::StrainKind::CPULimit;
     EXPECT_EQ(first(), run::kUnknownTier);
 }
 

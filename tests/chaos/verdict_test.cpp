@@ -68,6 +68,31 @@ TEST(Verdict, AllWellIsResilientWithANumberForEachExpectation) {
               "3.1 s after the last target stopped");
 }
 
+TEST(Verdict, EachReasonKeepsItsGradeWhenTheDecidingOneMovesFirst) {
+    using enum run::Grade;
+    auto spec = fake::usualSpec();
+    spec.expectations.maxErrorSeconds = 5;
+    auto status = good();
+    status.measurements->errors = {
+        .lastedMilliseconds = 9000, .peakRequests = 250, .peakFailed = 1};
+    status.measurements->wholeAfterDeleteMilliseconds.reset();
+    const auto judged = judge(spec, status);
+    ASSERT_EQ(judged.reasons.size(), 3U);
+    EXPECT_TRUE(judged.reasons[0].starts_with("maxErrorSeconds 5 is broken"));
+    EXPECT_TRUE(judged.reasons[2].starts_with("the tier had not recovered"));
+    EXPECT_EQ(judged.grades, (std::vector{Broken, Holds, Broken}));
+}
+
+TEST(Verdict, NotesAndGatesHaveAGradeToo) {
+    auto status = good();
+    status.measurements->during = phase(10, 400);
+    status.measurements->during.missingSeconds = 1;
+    const auto judged = judge(fake::usualSpec(), status);
+    EXPECT_TRUE(judged.reasons.back().ends_with("the verdict is the same"));
+    EXPECT_EQ(judged.grades.size(), judged.reasons.size());
+    EXPECT_EQ(judge(fake::usualSpec(), Status()).grades, std::vector{run::Grade::Unknown});
+}
+
 TEST(Verdict, BoundsHowLongErrorsLastAndTheirPeak) {
     auto status = good();
     status.measurements->errors = {

@@ -90,7 +90,8 @@ TEST_F(CanaryVerbs, RotateRefusesWhileTheOldPodsAreHeld) {
 }
 
 TEST_F(CanaryVerbs, TheLivePageShowsTheCounts) {
-    EXPECT_THAT(base::dumpJson(cli::page::tierFigures(shop_, {}, "canary", {})),
+    EXPECT_THAT(base::dumpJson(cli::page::tierFigures(shop_, api::statusIn<api::AppStatus>(shop_),
+                                                      {}, "canary", {})),
                 AllOf(HasSubstr("9 of 12"), HasSubstr("0 of 40")));
 }
 

@@ -41,7 +41,7 @@ class PluginCauses : public testing::Test {
         const auto view = cli::viewOf(app_, {.pods = pods_});
         EXPECT_EQ(view.whatToDo, "see why: kubectl -n ns logs " + pod + " -c proxy --previous");
         EXPECT_EQ(view.rollback, "kubectl scalableapp release rollback shop -n ns");
-        const auto program = cli::failingProgram(app_, pods_).value_or(cli::Program{});
+        const auto program = cli::failingProgram(view.status, pods_).value_or(cli::Program{});
         EXPECT_EQ(program.pod, pod);
         EXPECT_EQ(program.container, "proxy");
     }
@@ -90,11 +90,11 @@ TEST_F(PluginCauses, ATierThatIsNotTheRootCauseHasFieldsToo) {
 TEST_F(PluginCauses, AMessageIsShownAndNeverParsed) {
     const char* message = R"(web: NodeNotReady "n3": no answer (1 pod))";
     addCondition("Ready", "NodeNotReady", message);
-    const auto conditions = api::parseConditions(base::arrayAt(app_, "/status/conditions"));
-    for (const auto& told :
-         {cli::rootCauseOf(app_), cli::causeOfTier(app_, "web", conditions.front())}) {
-        EXPECT_EQ(told.cause, message);
-        EXPECT_EQ(told.node, "");
+    const auto status = api::statusIn<api::AppStatus>(app_);
+    for (const auto& cause :
+         {cli::rootCauseOf(status), cli::causeOfTier(status, "web", status.conditions.front())}) {
+        EXPECT_EQ(cause.message, message);
+        EXPECT_EQ(cause.node, "");
     }
 }
 

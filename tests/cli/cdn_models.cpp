@@ -7,7 +7,7 @@
 #include <regex>
 #include <sstream>
 
-#include "base/lower_case.h"
+#include "base/text.h"
 
 namespace cdn_test {
 namespace {

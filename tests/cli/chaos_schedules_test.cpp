@@ -58,7 +58,7 @@ items:
 }
 
 TEST(ChaosSchedules, TheLivePageListsThem) {
-    cli::AppStatus status{objectOf(kShop), {}, {}};
+    cli::AppSnapshot status{objectOf(kShop), {}, {}};
     status.view.chaosSchedules.push_back({"nightly", "nightly: Failed", ""});
     EXPECT_EQ(base::textAt(cli::page::stateOf(status, {}, {}, {}), "/chaosSchedules/0"),
               "nightly: Failed");
@@ -96,7 +96,7 @@ TEST(ChaosSchedules, StatusAndCheckShowFindingsAndCaveatsAndExitAsBefore) {
 TEST(ChaosSchedules, TheLivePageShowsFindingsAndCaveatsOfSchedulesAndRuns) {
     // Its status has the fields of both kinds.
     const auto object = objectOf(kWithNotes).at("items").at(0);
-    cli::AppStatus status{objectOf(kShop), {}, {}};
+    cli::AppSnapshot status{objectOf(kShop), {}, {}};
     status.view.chaosSchedules.push_back(cli::summaryOfSchedule(object, {}));
     cli::page::Activity activity;
     activity.chaosRuns.push_back(object);

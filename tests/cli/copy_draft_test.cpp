@@ -86,7 +86,7 @@ base::Result<Draft> tryDraft(const std::string& spec, Flags flags) {
 Draft draft(const std::string& spec, const Flags& flags) {
     auto out = tryDraft(spec, flags);
     EXPECT_TRUE(out.ok()) << (out ? "" : out.error().message);
-    return out.valueOr({});
+    return out.value_or({});
 }
 
 std::string refusal(const std::string& spec, const Flags& flags) {

@@ -11,7 +11,7 @@ TEST(DeadLetters, AQueueIsFoundByAnyOfItsNames) {
     auto& queues = app.queue.emplace().queues;
     queues.push_back({.name = "orders", .brokerName = "team/Orders"});
     for (const char* name : {"", "orders", "team/Orders", "team/Orders.dead"}) {
-        EXPECT_EQ(cli::chooseQueue(app, name).valueOr({}).name, "orders") << name;
+        EXPECT_EQ(cli::chooseQueue(app, name).value_or({}).name, "orders") << name;
     }
     queues.push_back({.name = "mail"});
     EXPECT_EQ(cli::chooseQueue(app, "").error().message,

@@ -81,7 +81,7 @@ TEST(PodCpu, IsShortAtItsLimitOrOnAFullNode) {
     Usage usage{.ofPod = {{"p", *base::parseJson(R"({"containers": [
         {"name": "sidecar", "usage": {"cpu": "2"}},
         {"name": "web", "usage": {"cpu": "400000000n", "memory": "1024Ki"}}]})")}}};
-    const auto share = [&] { return podLoadOf(Json::object(), pod, usage).cpuShare; };
+    const auto share = [&] { return podLoadOf(api::AppStatus(), pod, usage).cpuShare; };
     EXPECT_EQ(share(), std::nullopt);
     usage.cpuShareOfNode["n"] = 0.25;
     EXPECT_EQ(share(), 0.25);
@@ -89,7 +89,7 @@ TEST(PodCpu, IsShortAtItsLimitOrOnAFullNode) {
     EXPECT_EQ(share(), 0.8) << "400m of the 500m from which a pod counts as busy";
     pod["spec"]["containers"][0]["resources"]["limits"]["cpu"] = "800m";
     EXPECT_EQ(share(), 0.5);
-    EXPECT_EQ(podLoadOf(Json::object(), pod, usage).memory, 1 << 20);
+    EXPECT_EQ(podLoadOf(api::AppStatus(), pod, usage).memory, 1 << 20);
 }
 
 TEST(PodCpu, OfAProxyIsMeasuredAgainstItsThreads) {
@@ -99,31 +99,33 @@ TEST(PodCpu, OfAProxyIsMeasuredAgainstItsThreads) {
                                 {"name": "proxy", "resources": {"limits": {"cpu": "2"}}}]}})");
     const auto used =
         *base::parseJson(R"({"containers": [{"name": "proxy", "usage": {"cpu": "750m"}}]})");
-    EXPECT_EQ(podLoadOf(Json::object(), pod, {.ofPod = {{"p", used}}}).proxyCpuShare, 0.75);
+    EXPECT_EQ(podLoadOf(api::AppStatus(), pod, {.ofPod = {{"p", used}}}).proxyCpuShare, 0.75);
 }
 
 TEST(PageFigures, CountAbandonedRequestsAndShowAFullProxy) {
     PodLoad pod{.name = "lb", .tier = "loadBalancer", .ready = true, .proxyCpuShare = 0.5};
     pod.counters.perSecond = {{kRequests, 100}, {kErrors, 4}, {kAbandoned, 70}};
     pod.counters.last = parseProxyUsage(R"({"connections": 900, "maxConnections": 1000})");
-    EXPECT_THAT(base::dumpJson(cli::page::tierFigures(Json::object(), {}, pod.tier, {&pod})),
+    EXPECT_THAT(base::dumpJson(
+                    cli::page::tierFigures(Json::object(), api::AppStatus(), {}, pod.tier, {&pod})),
                 testing::AllOf(testing::HasSubstr(R"("74 %","label":"errors")"),
                                testing::HasSubstr(R"("900","label":"clients","bad":true)"),
                                testing::HasSubstr(R"("50 %","label":"proxy CPU")")));
 }
 
 TEST(PageFigures, LeaveOutThePoolersEmptyTransactions) {
-    auto app = *base::parseJson(R"({"status": {
+    const auto app = *base::parseJson(R"({"status": {
         "pooler": {"bound": true, "mode": "Transaction"},
         "sharding": {"shards": [{"transactionsPerSecond": 200}]}}})");
     PodLoad pod{.name = "pg", .tier = "database"};
     pod.counters.perSecond[kTransactions] = 200;
-    EXPECT_EQ(cli::page::tierFigures(app, {}, pod.tier, {&pod})[0]["value"], "100");
-    EXPECT_EQ(cli::page::podFigures(app, pod)[0]["value"], "100");
+    auto status = api::statusIn<api::AppStatus>(app);
+    EXPECT_EQ(cli::page::tierFigures(app, status, {}, pod.tier, {&pod})[0]["value"], "100");
+    EXPECT_EQ(cli::page::podFigures(status, pod)[0]["value"], "100");
     pod.tier = "pooler";
-    EXPECT_EQ(cli::page::podFigures(app, pod)[0]["value"], "200");
-    correctShardRates(app["status"]);
-    EXPECT_EQ(base::intAt(app, "/status/sharding/shards/0/transactionsPerSecond"), 100);
+    EXPECT_EQ(cli::page::podFigures(status, pod)[0]["value"], "200");
+    correctShardRates(status);
+    EXPECT_EQ(status.sharding->shards.at(0).transactionsPerSecond, 100);
 }
 
 }  // namespace

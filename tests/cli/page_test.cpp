@@ -115,14 +115,14 @@ sharding: {move: {name: shard_3, to: 2, step: Copying}}
 operations: [{kind: Switchover, set: a, step: Pausing}, {kind: Backup, set: a, step: Succeeded}])"));
     const auto all = state({.chaosRuns = parsed(R"(
 - {metadata: {name: r2}, spec: {fault: {type: PodKill}}, status: {phase: Observing}}
-- {metadata: {name: r1}, status: {verdict: NotResilient}})")});
+- {metadata: {name: r1}, status: {verdict: Degraded}})")});
     std::vector<std::string> titles;
     for (const auto& entry : all["inProgress"]) {
         titles.push_back(entry["title"]);
     }
     EXPECT_THAT(titles, ElementsAre("Chaos run r2: PodKill, Observing", "Switchover of a: Pausing",
                                     "shard_3 moves to cluster 2"));
-    EXPECT_EQ(all["recent"][0]["title"], "Chaos run r1: NotResilient");
+    EXPECT_EQ(all["recent"][0]["title"], "Chaos run r1: Degraded");
 }
 
 TEST_F(PageState, ShowsEachKindOfEventOnceAndTheBackups) {

@@ -23,6 +23,10 @@ Json app(int64_t seen, const std::string& status, const std::string& reason) {
                                            {"message", "cdn: why"}}})}}}};
 }
 
+cli::PurgeProgress progressOf(const Json& app, int64_t generation) {
+    return cli::purgeProgress(api::statusIn<api::AppStatus>(app), generation);
+}
+
 TEST(Purge, SetsTheToken) {
     auto patch = cli::purgePatch(app(1, "True", "Serving"), "t");
     ASSERT_TRUE(patch);
@@ -39,13 +43,13 @@ TEST(Purge, RefusesWhatNobodyWouldCarryOut) {
 }
 
 TEST(Purge, IsOverWhenTheSpecThatHasTheTokenIsReady) {
-    EXPECT_FALSE(cli::purgeProgress(app(1, "True", "Serving"), 2).done)
+    EXPECT_FALSE(progressOf(app(1, "True", "Serving"), 2).done)
         << "that is said of the spec before";
-    auto going = cli::purgeProgress(app(2, "False", "Purging"), 2);
+    auto going = progressOf(app(2, "False", "Purging"), 2);
     EXPECT_FALSE(going.done);
     EXPECT_EQ(going.text, "1/2 edges on epoch a-b");
-    EXPECT_EQ(cli::purgeProgress(app(2, "False", "WaitingForWeb"), 2).text, "cdn: why");
-    EXPECT_TRUE(cli::purgeProgress(app(2, "True", "Serving"), 2).done);
+    EXPECT_EQ(progressOf(app(2, "False", "WaitingForWeb"), 2).text, "cdn: why");
+    EXPECT_TRUE(progressOf(app(2, "True", "Serving"), 2).done);
 }
 
 }  // namespace

@@ -126,10 +126,30 @@ TEST(RegionWithShards, StatusAndLossNameEachCluster) {
         "sharding": {"shards": [{"name": "shard_0", "cluster": 0}, {"name": "shard_1", "cluster": 1}]},
         "geo": {"clusters": [{"number": 0, "hasData": true, "inSync": true},
                              {"number": 1, "hasData": false, "state": "CannotFollow"}]}}})");
-    EXPECT_THAT(regionsText(base::Json::array({regionSummary(west)})),
+    EXPECT_THAT(regionsText(base::Json::array({west})),
                 testing::ContainsRegex("cluster 1 +CannotFollow"));
     EXPECT_THAT(lossText(west, {}),
                 testing::ContainsRegex("cluster 0 had caught up.*so shard_1 would be missing"));
+}
+
+TEST(RegionVerbs, PassTheStatusOnAsJson) {
+    auto west = regionApp("west", "Following", false);
+    west["status"]["geo"].update(
+        *base::parseJson(R"({"behindBytes": 0, "lastCaughtUp": "2027-01-15T07:58:30Z",
+        "clusters": [{"number": 0, "state": "Following", "hasData": false, "inSync": false}]})"));
+    auto expected = west["status"]["geo"];
+    expected.update({{"region", "west"}, {"inSync", false}, {"message", "because"}});
+    west["status"]["geo"]["writable"] = false;
+    EXPECT_TRUE(base::sameJson(regionSummary(west), expected)) << regionSummary(west);
+}
+
+TEST(DrillReport, GradesEachReason) {
+    auto lossy = cleanDrill();
+    lossy.acknowledged[0][1001] = 1001;
+    EXPECT_EQ(drillReport(lossy)["grades"], Json::array({"Holds", "Holds", "Broken"}));
+    EXPECT_THAT(chaos::report::junit({drillReport(lossy)}), HasSubstr(R"(tests="3" failures="1")"));
+    lossy.stored.reset();
+    EXPECT_EQ(drillReport(lossy)["grades"], Json::array({"Unknown"}));
 }
 
 TEST(DrillReport, FailsOnALostWriteAndOnTwoPrimaries) {

@@ -32,14 +32,14 @@ TEST(Remedies, NameTheCommandWithWhatItIsAbout) {
 
 TEST(Remedies, NameTheLostNodeWithoutAPod) {
     auto where = kShopsWeb;
-    where.told = {.tier = "web", .reason = "NodeNotReady", .node = "kn6"};
+    where.cause = {.tier = "web", .reason = "NodeNotReady", .node = "kn6"};
     EXPECT_EQ(cli::remedyFor("NodeNotReady", where), "see why: kubectl describe node kn6");
 }
 
 TEST(Remedies, NameTheFieldsOfTheTier) {
     cli::Where edges{.namespace_ = "ns", .app = "shop", .tier = "cdn"};
     EXPECT_THAT(cli::remedyFor("ImagePullBackOff", edges), HasSubstr("`cdn.image`"));
-    edges.told = {.tier = "cdn", .reason = "ImagePullBackOff", .cause = "access denied"};
+    edges.cause = {.tier = "cdn", .reason = "ImagePullBackOff", .message = "access denied"};
     EXPECT_THAT(cli::remedyFor("ImagePullBackOff", edges),
                 HasSubstr("`cdn.overrides.imagePullSecrets`"));
     EXPECT_THAT(cli::remedyFor("ImagePullBackOff", {.namespace_ = "ns", .app = "shop"}),
@@ -58,10 +58,10 @@ TEST(Remedies, CommandsNameAPodAndItsContainer) {
                      {"containerStatuses", base::Json::array({{{"name", "web"}}})}}}};
     cli::Where where = kShopsWeb;
     where.pod = &pod;
-    where.told = {.reason = "CrashLoopBackOff", .container = "migrate", .cause = "exit code 3"};
+    where.cause = {.reason = "CrashLoopBackOff", .container = "migrate", .message = "exit code 3"};
     EXPECT_EQ(cli::remedyFor("CrashLoopBackOff", where),
               "see why: kubectl -n ns logs shop-web-1 -c migrate --previous");
-    where.told.container.clear();
+    where.cause.container.clear();
     EXPECT_EQ(cli::remedyFor("CrashLoopBackOff", where), "see why: kubectl -n ns logs shop-web-1");
     where.lastWords = "listen tcp :8080: bind: address already in use";
     EXPECT_EQ(cli::remedyFor("CrashLoopBackOff", where), "give each container its own port");

@@ -90,8 +90,8 @@ class RemoteVerbs : public testing::Test {
             << script << "\n";
         std::filesystem::permissions(folder_ + "/kubectl", std::filesystem::perms::owner_all);
     }
-    std::string calls() const { return kube::readFile(folder_ + "/calls").valueOr(""); }
-    std::string printed() const { return kube::readFile(folder_ + "/printed").valueOr(""); }
+    std::string calls() const { return kube::readFile(folder_ + "/calls").value_or(""); }
+    std::string printed() const { return kube::readFile(folder_ + "/printed").value_or(""); }
 
     Words commandLine(const Words& args) const {
         auto out = cluster_.commandLine(args);

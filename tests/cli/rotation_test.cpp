@@ -69,10 +69,11 @@ TEST(Rotation, RefusesWhatTheServersCouldNotFollow) {
 TEST(ImportVerbs, ACutoverNeedsACopyThatFollows) {
     auto app = *base::parseJson(R"({"spec":{"database":{"import":{}}},
         "status":{"database":{"primary":"shop-pg-0","import":{"step":"Copying"}}}})");
-    EXPECT_NE(cli::whyNoImportRequest(app, "Cutover"), "");
-    EXPECT_EQ(cli::whyNoImportRequest(app, "CancelImport"), "");
+    EXPECT_NE(cli::whyNoImportRequest(app, api::OperationKind::Cutover), "");
+    EXPECT_EQ(cli::whyNoImportRequest(app, api::OperationKind::CancelImport), "");
     app["status"]["database"]["import"]["step"] = "Done";
-    EXPECT_THAT(cli::whyNoImportRequest(app, "CancelImport"), HasSubstr("already ended"));
+    EXPECT_THAT(cli::whyNoImportRequest(app, api::OperationKind::CancelImport),
+                HasSubstr("already ended"));
 }
 
 }  // namespace

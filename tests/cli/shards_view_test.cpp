@@ -19,10 +19,10 @@ api::ScalableApp withShards(int64_t clusters, const std::vector<int64_t>& rates)
     sharding.logicalShards = std::ssize(rates);
     sharding.clusters = clusters;
     for (size_t shard = 0; shard < rates.size(); ++shard) {
-        app.lastStatus["sharding"]["shards"].push_back({{"name", "shard_" + std::to_string(shard)},
-                                                        {"cluster", 0},
-                                                        {"sizeMiB", 100 + shard},
-                                                        {"transactionsPerSecond", rates[shard]}});
+        app.status.sharding.edit().shards.push_back({.name = "shard_" + std::to_string(shard),
+                                                     .cluster = 0,
+                                                     .sizeMiB = 100 + shard,
+                                                     .transactionsPerSecond = rates[shard]});
     }
     return app;
 }
@@ -82,7 +82,7 @@ TEST(ShardsCheck, ListsStatementsAndWhatItCouldNotCheck) {
 TEST(ShardsCheck, NamesTheDriversSettingsUntilAProtectedPoolerServes) {
     api::ScalableApp app;
     EXPECT_THAT(cli::driverCaution(app), HasSubstr("binary_parameters=yes"));
-    app.lastStatus["pooler"] = {{"bound", true}, {"mode", "Transaction"}};
+    app.status.pooler = api::PoolerStatus{.bound = true, .mode = api::PoolMode::Transaction};
     EXPECT_EQ(cli::driverCaution(app), "");
 }
 

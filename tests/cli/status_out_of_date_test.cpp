@@ -21,7 +21,7 @@ class OutOfDateStatus : public testing::Test {
                 {"status", {{"conditions", Json::array({condition})}}}};
     }
     std::string why(const std::vector<Json>& pods) const {
-        return cli::whyOutOfDate(shop_, pods, now_);
+        return cli::whyOutOfDate(api::statusIn<api::AppStatus>(shop_), pods, now_);
     }
 
     base::WallTime now_ = base::systemClock().wall();

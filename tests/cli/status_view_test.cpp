@@ -349,10 +349,10 @@ TEST(StatusView, AnotherTierBringsItsOwnStation) {
 TEST(StatusView, TheNameThatVisitorsAskForIsLookedUp) {
     auto object = app(Json::array(
         {condition("Ready", "True", "Ready", ""), condition("Exposed", "True", "Exposed", "")}));
-    EXPECT_EQ(cli::publicName(object), "");
+    EXPECT_EQ(cli::publicName(object, api::statusIn<api::AppStatus>(object)), "");
     object["spec"]["loadBalancer"]["host"] = "shop.example";
     object["status"]["exposure"] = {{"type", "Ingress"}, {"address", "203.0.113.7"}};
-    EXPECT_EQ(cli::publicName(object), "shop.example");
+    EXPECT_EQ(cli::publicName(object, api::statusIn<api::AppStatus>(object)), "shop.example");
     auto found = [](std::vector<std::string> addresses, std::string problem = "") {
         return cli::NameLookup{"shop.example", std::move(addresses), std::move(problem)};
     };

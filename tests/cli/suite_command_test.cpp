@@ -100,7 +100,7 @@ class SuiteCommand : public testing::Test {
     // "web-pod Resilient AllHold" for each row of a scorecard in JSON.
     static std::vector<std::string> rows(const e2e::RunResult& result) {
         std::vector<std::string> out;
-        const auto card = base::parseJson(result.out).valueOr({});
+        const auto card = base::parseJson(result.out).value_or({});
         for (const auto& row : base::arrayAt(card, "/experiments")) {
             out.push_back(base::textAt(row, "/name") + " " + base::textAt(row, "/result") + " " +
                           base::textAt(row, "/reason"));

@@ -21,18 +21,33 @@ Json app() {
                 {"name":"shop-pg-3","role":"Standby","state":"starting"}]}})")}};
 }
 
+base::Result<cli::SwitchoverRequest> requestOf(const Json& of, const std::string& to,
+                                               int64_t cluster = 0) {
+    return cli::switchoverRequest(of, api::statusIn<api::AppStatus>(of), to, cluster);
+}
+
 std::string refusal(const Json& of, const std::string& to = "") {
-    auto request = cli::switchoverRequest(of, to);
+    auto request = requestOf(of, to);
     return request ? "" : request.error().message;
 }
 
 TEST(Switchover, AsksThePrimaryToHandOver) {
-    auto request = cli::switchoverRequest(app(), "");
+    auto request = requestOf(app(), "");
     ASSERT_TRUE(request);
     EXPECT_EQ(request->primary, "shop-pg-0");
     EXPECT_EQ(request->to, "any");
-    EXPECT_EQ(cli::switchoverRequest(app(), "shop-pg-1")->to, "shop-pg-1");
+    EXPECT_EQ(requestOf(app(), "shop-pg-1")->to, "shop-pg-1");
     EXPECT_EQ(refusal(app(), "shop-pg-2"), "");
+}
+
+TEST(Switchover, AShardClusterHasItsOwnPrimaryAndReplicas) {
+    auto sharded = app();
+    sharded["status"]["sharding"]["clusters"].push_back(
+        {{"number", 1}, {"database", {{"primary", "shop-pg-s1-0"}}}});
+    EXPECT_EQ(requestOf(sharded, "", 1)->primary, "shop-pg-s1-0");
+    sharded["spec"]["database"]["sharding"]["replicas"] = 0;
+    EXPECT_THAT(requestOf(sharded, "", 1).error().message, HasSubstr("has no standby"));
+    EXPECT_EQ(refusal(sharded), "");
 }
 
 TEST(Switchover, ReportsItsOwnFailureAndNotAnEarlierOne) {
@@ -40,7 +55,7 @@ TEST(Switchover, ReportsItsOwnFailureAndNotAnEarlierOne) {
         auto out = app();
         out["status"]["operations"].push_back(
             {{"kind", "Switchover"}, {"step", "Failed"}, {"startedAt", time}, {"message", "why"}});
-        return out;
+        return api::statusIn<api::AppStatus>(out);
     };
     const auto before = failedAt("2026-01-01T00:00:00Z");
     EXPECT_EQ(cli::switchoverFailure(before, before), "");

@@ -15,8 +15,9 @@ using testing::Contains;
 using testing::ElementsAre;
 using testing::Not;
 
-std::vector<plan::TierRow> searchRows(const Json& app) {
-    return plan::rowIfReported(app, "search", {.title = "Search", .engine = "Lucene"});
+// The status has no part for this tier, so the part `jobs` stands in for it.
+std::vector<plan::TierRow> searchRows(const Json& /*app*/, const api::AppStatus& status) {
+    return plan::rowIfReported(status, "jobs", {.title = "Search", .engine = "Lucene"});
 }
 
 std::vector<plan::Tier> withSearchTier(plan::PodRole role) {
@@ -80,7 +81,7 @@ TEST(TierLists, IncludeANewTierByItsRole) {
 
 TEST(TierLists, ThePageShowsANewTier) {
     const auto tiers = withSearchTier(plan::PodRole::Server);
-    EXPECT_THAT(pageRows(" {search: {}}", tiers),
+    EXPECT_THAT(pageRows(" {jobs: {}}", tiers),
                 ElementsAre("web< Web (shop)", "search<web Search (Lucene)"));
     EXPECT_THAT(pageRows(" {loadBalancer: {replicas: 0}}", tiers), ElementsAre("web< Web (shop)"));
 }

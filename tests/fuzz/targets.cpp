@@ -203,9 +203,10 @@ void chaosRun(std::string_view bytes) {
     if (!run || !run->is_object()) {
         return;
     }
-    const auto* memory = base::at(*run, "/status");
-    auto status = chaos::run::parseStatus(memory == nullptr ? base::Json() : *memory);
-    require(chaos::run::parseStatus(chaos::run::toJson(status)) == status,
+    // The first write clamps values to their bounds.
+    const auto status =
+        api::fromJson<chaos::run::Status>(api::toJson(api::statusIn<chaos::run::Status>(*run)));
+    require(api::fromJson<chaos::run::Status>(api::toJson(status)) == status,
             "what a run remembers survives being written");
     auto document = chaos::report::document(*run);
     chaos::report::text(document);
@@ -239,18 +240,18 @@ void chaosHistory(std::string_view bytes) {
     require(chaos::report::junit(documents).find("<testsuites") != std::string::npos,
             "a series is a build server's");
 
-    auto status = base::Json::object();
+    const auto stored = api::statusIn<chaos::ScheduleStatus>(owned);
+    auto status = stored;
     chaos::report::addHistory(owned, runs, status);
-    for (const auto* pointer : {"/status/accepted", "/status/statistics"}) {
-        const auto* known = base::at(owned, pointer);
-        auto read = chaos::report::parseStatistics(known == nullptr ? base::Json() : *known);
+    for (const auto& known : {stored.accepted->statistics, *stored.statistics}) {
+        const auto read = chaos::report::withConsistentCounts(known);
         require(read.resilient >= 0 && read.resilient <= read.judged,
                 "no more runs are Resilient than were judged");
-        auto written = chaos::report::toJson(read);
-        require(chaos::report::toJson(chaos::report::parseStatistics(written)) == written,
+        const auto written = api::toJson(read);
+        require(api::toJson(api::fromJson<chaos::Statistics>(written)) == written,
                 "what was read survives being written");
-        const std::string_view change =
-            chaos::report::compare(read, chaos::report::statistics(runs)).verdict;
+        const auto& change =
+            api::word(chaos::report::compare(read, chaos::report::statistics(runs)).verdict);
         require(change == "Worse" || change == "Same" || change == "Better" || change == "Unknown",
                 "a change has a name");
     }

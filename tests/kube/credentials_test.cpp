@@ -51,7 +51,7 @@ class CredentialsTest : public testing::Test {
         return out;
     }
     std::string read(const std::string& name) {
-        return kube::readFile((folder_ / name).string()).valueOr("");
+        return kube::readFile((folder_ / name).string()).value_or("");
     }
     size_t runs() { return read("runs").size() / 2; }
     static std::string credential(const std::string& token, const std::string& expires) {
@@ -236,7 +236,7 @@ TEST_F(CredentialsTest, CallersThatComeTogetherShareOneRunOfAnExecPlugin) {
     {
         std::vector<std::jthread> callers;
         for (int i = 0; i < 8; ++i) {
-            callers.emplace_back([&] { EXPECT_EQ(credentials.bearer({}).valueOr(""), "one"); });
+            callers.emplace_back([&] { EXPECT_EQ(credentials.bearer({}).value_or(""), "one"); });
         }
     }
     EXPECT_EQ(runs(), 1U);
@@ -255,7 +255,7 @@ TEST_F(CredentialsTest, ARunOfAnExecPluginOutlivesTheCallersThatLeave) {
     EXPECT_EQ(credentials.bearer(stopped.get_token()).error().message,
               "exec plug-in " + config_.exec.command + " was not waited for: the call was stopped");
     fs::remove(folder_ / "slow");
-    EXPECT_EQ(credentials.bearer({}).valueOr(""), "one");
+    EXPECT_EQ(credentials.bearer({}).value_or(""), "one");
     EXPECT_EQ(runs(), 1U);
 }
 
@@ -319,7 +319,7 @@ TEST_F(CredentialsTest, AnExecPluginThatFailsAheadOfTheExpiryLeavesTheOldCredent
     if (!late) {
         late = credentials.bearer({});  // it met the end of the run that failed
     }
-    EXPECT_EQ(late.valueOr(""), "two");
+    EXPECT_EQ(late.value_or(""), "two");
 }
 
 TEST_F(CredentialsTest, TheEndOfTheCredentialsEndsTheRunOfAnExecPlugin) {

@@ -13,7 +13,7 @@ kube::ClusterConfig configOfForm(const std::string& cluster, const std::string& 
             "}}]\n",
         "/", "");
     EXPECT_TRUE(config.ok()) << config.error().message;
-    return config.valueOr({});
+    return config.value_or({});
 }
 
 TEST(KubeconfigForms, ASocksProxy) {

@@ -66,7 +66,7 @@ inline kube::HttpRequest write(const std::string& method, const std::string& tar
 }
 
 // Returns the seconds of silence after which TCP keepalive drops the connection; 0 means never.
-inline int givenUpAfter(int fd) {
+inline int keepaliveSeconds(int fd) {
     auto option = [fd](int level, int name) {
         int value = 0;
         socklen_t size = sizeof value;
@@ -85,7 +85,7 @@ inline int keptAlive(int port) {
         sockaddr_in peer{};
         socklen_t size = sizeof peer;
         if (::getpeername(fd, reinterpret_cast<sockaddr*>(&peer), &size) == 0 &&
-            ntohs(peer.sin_port) == port && givenUpAfter(fd) == 35) {
+            ntohs(peer.sin_port) == port && keepaliveSeconds(fd) == 35) {
             ++found;
         }
     }

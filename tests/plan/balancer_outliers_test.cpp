@@ -123,7 +123,7 @@ TEST_F(BalancerOutliers, AFullPoolerHoldsIt) {
 TEST_F(BalancerOutliers, AnImportHoldsItUntilTheCutover) {
     shop_.database.emplace().import.emplace();
     EXPECT_TRUE(plan::holdsOutliers(shop_, seen_));
-    shop_.remembered.clusters[0].database.importStep = "Done";
+    shop_.status.database.edit().import.edit().step = api::ImportStep::Done;
     EXPECT_FALSE(plan::holdsOutliers(shop_, seen_));
 }
 

@@ -187,13 +187,13 @@ TEST(CdnEpoch, EveryEdgeIsToldAndCountsOnceItSaysSo) {
     EXPECT_THAT(condition(cluster.last, "Ready")->message,
                 HasSubstr(b + " does not answer: allow the operator's pods to reach its port 8405 "
                               "(NetworkPolicy), unless it hangs or its node is down"));
-    saysEdge(cluster.seen, a, "older");
-    saysEdge(cluster.seen, b, epoch);
+    setEdgeAnswer(cluster.seen, a, "older");
+    setEdgeAnswer(cluster.seen, b, epoch);
     cluster.step();
     EXPECT_EQ(cluster.last.status["cdn"]["edgesOnEpoch"], "1/2");
     EXPECT_EQ(condition(cluster.last, "CDNReady")->status, "False");
     EXPECT_LT(cluster.last.pollEvery.at("cdn"), 1s);
-    saysEdge(cluster.seen, a, epoch);
+    setEdgeAnswer(cluster.seen, a, epoch);
     cluster.step();
     EXPECT_EQ(cluster.last.status["cdn"]["edgesOnEpoch"], "2/2");
     EXPECT_EQ(condition(cluster.last, "CDNReady")->status, "True");
@@ -208,7 +208,7 @@ TEST(CdnEpoch, AnEdgeOnALostNodeStartsNoPurge) {
     const auto ready = [&] {
         const auto planned = plan::planApp(shop, seen);
         shop.remember(planned.status);
-        shop.conditions = api::parseConditions(base::arrayAt(planned.status, "/conditions"));
+        shop.status.conditions = api::fromJson<api::StatusConditions>(planned.status).conditions;
         return *condition(planned, "CDNReady");
     };
     const auto edge = nameOfEdge(cluster);
@@ -397,10 +397,10 @@ TEST(Cdn, AnEdgeWithoutAnyOriginIsToldOf) {
     cluster.settle();
     auto epoch = epochIn(cluster.last);
     const auto edge = nameOfEdge(cluster);
-    saysEdge(cluster.seen, edge, epoch);
+    setEdgeAnswer(cluster.seen, edge, epoch);
     cluster.step();
     EXPECT_EQ(condition(cluster.last, "ServingStale")->status, "False");
-    saysEdge(cluster.seen, edge, epoch, {false});
+    setEdgeAnswer(cluster.seen, edge, epoch, {false});
     cluster.step();
     EXPECT_EQ(condition(cluster.last, "ServingStale")->status, "True");
     EXPECT_EQ(condition(cluster.last, "ServingStale")->reason, "OriginDown");
@@ -410,7 +410,7 @@ TEST(Cdn, AnEdgeWithoutAnyOriginIsToldOf) {
     cluster.seen.answers.clear();
     cluster.step();
     EXPECT_EQ(condition(cluster.last, "ServingStale")->status, "True") << "nobody said otherwise";
-    saysEdge(cluster.seen, edge, epoch);
+    setEdgeAnswer(cluster.seen, edge, epoch);
     cluster.step();
     EXPECT_EQ(condition(cluster.last, "ServingStale")->status, "False");
     cluster.seen.countedLately[edge] = {{"stale", 1}, {"failed", 0}};
@@ -430,8 +430,8 @@ TEST(Cdn, AnEdgeOnItsWayOutIsNotAskedForOrigins) {
     auto old = edgePod("old", epoch);
     old["metadata"]["deletionTimestamp"] = "2099-01-01T00:00:00Z";
     cluster.seen.children.push_back(old);
-    saysEdge(cluster.seen, "old", epoch, {false});
-    saysEdge(cluster.seen, nameOfEdge(cluster), epoch, {true});
+    setEdgeAnswer(cluster.seen, "old", epoch, {false});
+    setEdgeAnswer(cluster.seen, nameOfEdge(cluster), epoch, {true});
     cluster.step();
     EXPECT_EQ(condition(cluster.last, "ServingStale")->status, "False");
 }
@@ -444,7 +444,7 @@ TEST(Cdn, AnOriginThatNobodyReachesIsNamed) {
     cluster.settle();
     auto epoch = epochIn(cluster.last);
     (*cluster.pods("cdn").at(0))["metadata"]["annotations"]["scalableapp.dev/nginx.conf"] = "other";
-    saysEdge(cluster.seen, nameOfEdge(cluster), epoch, {true, false});
+    setEdgeAnswer(cluster.seen, nameOfEdge(cluster), epoch, {true, false});
     cluster.step();
     EXPECT_EQ(condition(cluster.last, "Ready")->message,
               "web: 4 of 4 pods ready; cdn: 1 of 1 pod ready")
@@ -469,8 +469,8 @@ TEST(Cdn, TheOnlyOriginThatDoesNotResolveIsNamedByTheEdgesThatWaitForIt) {
         R"({"cdn":{"paths":[{"match":"/a","ttlSeconds":1}],"origins":[{"name":"b","host":"nowhere.example"}]}})"));
     cluster.step();
     cluster.step();
-    saysEdge(cluster.seen, nameOfEdge(cluster, 0), epoch, {true});
-    saysEdge(cluster.seen, nameOfEdge(cluster, 1), epoch, {false});
+    setEdgeAnswer(cluster.seen, nameOfEdge(cluster, 0), epoch, {true});
+    setEdgeAnswer(cluster.seen, nameOfEdge(cluster, 1), epoch, {false});
     cluster.step();
     EXPECT_EQ(condition(cluster.last, "Ready")->status, "False");
     EXPECT_EQ(condition(cluster.last, "Ready")->reason, "OriginUnreachable");

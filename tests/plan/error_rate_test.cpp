@@ -155,7 +155,9 @@ TEST_F(ErrorRate, TheBucketHidesNoErrorsAndAddsNone) {
 TEST_F(ErrorRate, ClientsThatLeaveAreNoOverloadWithoutItsSigns) {
     seen_.countedLately["lb"] = {{"abandoned", 80}, {"leftLate", 80}};
     EXPECT_EQ(during(45s, 80, 100), "RequestsHang");
-    EXPECT_THAT(plan::hangMetric().values(last_.status), ElementsAre()) << "some are answered";
+    EXPECT_THAT(plan::hangMetric().values(api::fromJson<api::AppStatus>(last_.status)),
+                ElementsAre())
+        << "some are answered";
 }
 
 // The ages are in seconds: of the last answer, of the first and last arrival, and of the last end.
@@ -182,10 +184,12 @@ TEST_F(ErrorRate, AHangIsReportedWithoutARateUntilAPodAnswers) {
     EXPECT_EQ(during(5s, 0, 0), "RequestsHang");
     EXPECT_THAT(plan_test::condition(last_, "HighErrorRate")->message,
                 HasSubstr(base::formatTime(seen_.now - 75s)));
-    EXPECT_THAT(plan::hangMetric().values(last_.status), ElementsAre(testing::Pair("", 1)));
+    EXPECT_THAT(plan::hangMetric().values(api::fromJson<api::AppStatus>(last_.status)),
+                ElementsAre(testing::Pair("", 1)));
     seen_.answers["loadBalancer/usage/lb"] = usageWithHang(0, 80, 30, 15);
     EXPECT_EQ(during(5s, 0, 1), "");
-    EXPECT_THAT(plan::hangMetric().values(last_.status), ElementsAre());
+    EXPECT_THAT(plan::hangMetric().values(api::fromJson<api::AppStatus>(last_.status)),
+                ElementsAre());
 }
 
 bool hangIsOutage(const std::vector<plan::PodAnswer>& balancers) {
@@ -284,12 +288,13 @@ TEST_F(ErrorRate, AFailedDatabaseIsBlamedUnlessTheReleaseCameLater) {
     released(60s);
     during(45s, 77, 100);
     const auto withFaultSince = [&](std::chrono::seconds ago) {
-        api::removeCondition(shop_.conditions, "DatabaseReady");
-        shop_.conditions.push_back({.type = "DatabaseReady",
-                                    .status = api::kFalse,
-                                    .reason = "NoPrimary",
-                                    .message = "database: NoPrimary",
-                                    .lastTransitionTime = base::formatTime(seen_.now - ago)});
+        api::removeCondition(shop_.status.conditions, "DatabaseReady");
+        shop_.status.conditions.push_back(
+            {.type = "DatabaseReady",
+             .status = api::kFalse,
+             .reason = "NoPrimary",
+             .message = "database: NoPrimary",
+             .lastTransitionTime = base::formatTime(seen_.now - ago)});
         return during(5s, 77, 100);
     };
     EXPECT_EQ(withFaultSince(30s), "ErrorsFromDependency");

@@ -85,8 +85,8 @@ std::string told(const Json& one, const std::string& tier = "web") {
     return cause ? cause->text(tier) : "";
 }
 
-plan::Told fieldsOfCause(const Json& one) {
-    return causeInWorkloadOf(one).value().told("web");
+api::CauseStatus fieldsOfCause(const Json& one) {
+    return causeInWorkloadOf(one).value().published("web");
 }
 
 struct FailureCase {
@@ -270,8 +270,8 @@ TEST(Failures, AreToldWithWhatMendsThem) {
         EXPECT_THAT(message, AllOf(HasSubstr(one.cause), HasSubstr(one.fix))) << one.name;
         const auto parts = fieldsOfCause(one.pod);
         EXPECT_THAT(parts.fix, HasSubstr(one.fix)) << one.name;
-        EXPECT_THAT(parts.cause, Not(HasSubstr(one.fix))) << one.name;
-        const auto* found = plan::failureIn(parts.reason, parts.cause);
+        EXPECT_THAT(parts.message, Not(HasSubstr(one.fix))) << one.name;
+        const auto* found = plan::failureIn(parts.reason, parts.message);
         ASSERT_NE(found, nullptr) << one.name;
         EXPECT_EQ(plan::fixFor(found->fix, "web"), parts.fix) << one.name;
     }
@@ -409,7 +409,7 @@ TEST(Failures, AMemberWhoseNodeIsGoneIsToldWhatToDeleteAndWhatThatLoses) {
         workload.deployment = workload.current = &set;
         workload.pods = {&member};
         workload.upToDate = true;
-        return plan::rootCause(workload).value().told(tier).fix;
+        return plan::rootCause(workload).value().published(tier).fix;
     };
     const auto deletion = HasSubstr("kubectl delete -n ns pvc/data-shop-0 pod/shop-0 --wait=false");
     EXPECT_THAT(fixOf("database", 3),

@@ -38,8 +38,8 @@ class HeldRelease : public testing::TestWithParam<std::string> {
         next_ = plan_test::app(R"({"image":"shop:2"})", after);
         if (byCanary()) {
             first.web.canary = next_.web.canary.emplace();
-            next_.remembered.canary = {{"step", GetParam()},
-                                       {"release", plan::canaryReleaseId(next_)}};
+            next_.status.canary = api::fromJson<api::CanaryStatus>(
+                {{"step", GetParam()}, {"release", plan::canaryReleaseId(next_)}});
         } else {
             next_.migration = api::Migration{.command = {"migrate"}};
         }
@@ -169,8 +169,8 @@ TEST_P(HeldRelease, ANewZoneWaitsAndTheRunningPodsStay) {
 
 TEST_P(HeldRelease, ARegionThatHandsOverStillStopsItsJobs) {
     hold(kPrograms, kPrograms);
-    next_.remembered.planned = true;
-    next_.remembered.region.drainingSince = seen_.now;
+    next_.status.web.edit();
+    next_.status.geo.edit().drainingSince = seen_.now;
     EXPECT_THAT(removed(), testing::ElementsAre("CronJob/shop-job-old"));
 }
 

@@ -479,12 +479,12 @@ constexpr const char* kBreaker = R"({"resilience":{"circuitBreaker":{}}})";
 
 TEST(Circuit, IsAConditionAndAnEventAtEachTurn) {
     Simulation cluster(balanced(kBreaker));
-    saysCircuit(cluster.seen, "a", 0);
-    saysCircuit(cluster.seen, "b", 0);
+    setCircuitAnswer(cluster.seen, "a", 0);
+    setCircuitAnswer(cluster.seen, "b", 0);
     cluster.settle();
     EXPECT_EQ(condition(cluster.last, "CircuitOpen")->status, "False");
     EXPECT_EQ(condition(cluster.last, "CircuitOpen")->reason, "Closed");
-    saysCircuit(cluster.seen, "b", 2);
+    setCircuitAnswer(cluster.seen, "b", 2);
     cluster.step();
     EXPECT_EQ(condition(cluster.last, "CircuitOpen")->status, "True");
     EXPECT_THAT(condition(cluster.last, "CircuitOpen")->message,
@@ -494,11 +494,11 @@ TEST(Circuit, IsAConditionAndAnEventAtEachTurn) {
     EXPECT_TRUE(cluster.last.events[0].warning);
     cluster.step();
     EXPECT_THAT(cluster.last.events, IsEmpty());
-    saysCircuit(cluster.seen, "b", 1);
+    setCircuitAnswer(cluster.seen, "b", 1);
     cluster.step();
     EXPECT_EQ(condition(cluster.last, "CircuitOpen")->reason, "HalfOpen");
     EXPECT_THAT(cluster.last.events, IsEmpty());
-    saysCircuit(cluster.seen, "b", 0);
+    setCircuitAnswer(cluster.seen, "b", 0);
     cluster.step();
     ASSERT_EQ(cluster.last.events.size(), 1U);
     EXPECT_EQ(cluster.last.events[0].reason, "CircuitClosed");
@@ -509,7 +509,7 @@ TEST(Circuit, StandsWhileNobodyCanBeAsked) {
     Simulation cluster(balanced(kBreaker));
     cluster.settle();
     EXPECT_EQ(condition(cluster.last, "CircuitOpen"), nullptr);
-    saysCircuit(cluster.seen, "a", 2);
+    setCircuitAnswer(cluster.seen, "a", 2);
     cluster.step();
     cluster.seen.answers.clear();
     cluster.step();
@@ -519,7 +519,7 @@ TEST(Circuit, StandsWhileNobodyCanBeAsked) {
 
 TEST(Circuit, OfBalancersThatAreSilentForLongIsUnknownAndSaysWhatToDo) {
     Simulation cluster(balanced(kBreaker));
-    saysCircuit(cluster.seen, "a", 2);
+    setCircuitAnswer(cluster.seen, "a", 2);
     cluster.settle();
     isSilent(cluster.seen, "a", 30s);
     isSilent(cluster.seen, "b", 30s);
@@ -536,20 +536,20 @@ TEST(Circuit, OfBalancersThatAreSilentForLongIsUnknownAndSaysWhatToDo) {
     isSilent(cluster.seen, "b", 20s);
     EXPECT_FALSE(cluster.step()) << "what was known stands";
     EXPECT_EQ(condition(cluster.last, "CircuitOpen")->status, "Unknown");
-    saysCircuit(cluster.seen, "a", 0);
+    setCircuitAnswer(cluster.seen, "a", 0);
     cluster.step();
     EXPECT_EQ(condition(cluster.last, "CircuitOpen")->reason, "Closed");
 }
 
 TEST(Circuit, WithSomeSilentIsOpenWhereOneIsAndElseUnknown) {
     Simulation cluster(balanced(kBreaker));
-    saysCircuit(cluster.seen, "a", 0);
+    setCircuitAnswer(cluster.seen, "a", 0);
     isSilent(cluster.seen, "b", 30s);
     cluster.settle();
     EXPECT_EQ(condition(cluster.last, "CircuitOpen")->status, "Unknown");
     EXPECT_THAT(condition(cluster.last, "CircuitOpen")->message,
                 HasSubstr("1 of 2 load balancers does not answer"));
-    saysCircuit(cluster.seen, "a", 2);
+    setCircuitAnswer(cluster.seen, "a", 2);
     cluster.step();
     EXPECT_EQ(condition(cluster.last, "CircuitOpen")->status, "True");
 }
@@ -558,7 +558,7 @@ TEST(Circuit, NeedsNoRequeueAndGoesWithItsBreaker) {
     Simulation with(balanced(kBreaker));
     with.settle();
     EXPECT_FALSE(with.last.requeueAfter);
-    saysCircuit(with.seen, "a", 2);
+    setCircuitAnswer(with.seen, "a", 2);
     with.step();
     with.spec(balanced());
     with.settle();

@@ -69,10 +69,10 @@ TEST(MemberSet, ReplacesOneMemberAtATimeAndOnlyABrokenOneWhileUnhealthy) {
 
 TEST(MemberSet, IsPublishedWithItsPrimaryAndBinding) {
     const auto seen = threeOutdated();
-    EXPECT_EQ(plan::setStatus(kSet, plan::observeSet(kSet, seen), "shop-pg-1"),
+    EXPECT_EQ(api::toJson(plan::setStatus(kSet, plan::observeSet(kSet, seen), "shop-pg-1")),
               *base::parseJson(R"({"name":"shop-pg","tier":"database","id":"main","size":3,
-                                   "ready":2,"binding":"shop-database","primary":"shop-pg-1",
-                                   "outdated":3})"));
+                                   "ready":2,"outdated":3,"primary":"shop-pg-1",
+                                   "binding":"shop-database"})"));
 }
 
 }  // namespace

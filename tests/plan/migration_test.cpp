@@ -324,7 +324,7 @@ TEST(Migration, ThatLostItsServerIsRetriedThreeTimes) {
 TEST(Migration, IsRetriedOnlyForAnOutageWhileItRan) {
     auto isRetried = [](std::chrono::seconds databaseChanged) {
         FailedRelease release("it failed\n");
-        release.next.conditions = {
+        release.next.status.conditions = {
             {.type = "DatabaseReady",
              .status = api::kTrue,
              .reason = "Serving",

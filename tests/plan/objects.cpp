@@ -115,12 +115,12 @@ void setStates(plan::Observed& seen, const Json& containerStatus) {
 }
 
 void remember(api::ScalableApp& app, const plan::Plan& plan) {
-    app.conditions = api::parseConditions(base::arrayAt(plan.status, "/conditions"));
+    app.status.conditions = api::fromJson<api::StatusConditions>(plan.status).conditions;
 }
 
 const api::Condition* condition(const plan::Plan& plan, const std::string& type) {
     static std::list<api::Conditions> kept;
-    kept.push_back(api::parseConditions(base::arrayAt(plan.status, "/conditions")));
+    kept.push_back(api::fromJson<api::StatusConditions>(plan.status).conditions);
     return api::findCondition(kept.back(), type);
 }
 
@@ -150,15 +150,15 @@ Json edgePod(const std::string& name, const std::string& epoch) {
     return out;
 }
 
-void saysEdge(plan::Observed& seen, const std::string& pod, const std::string& epoch,
-              const std::vector<bool>& origins) {
+void setEdgeAnswer(plan::Observed& seen, const std::string& pod, const std::string& epoch,
+                   const std::vector<bool>& origins) {
     seen.answers["cdn/epoch/" + pod] = {200, epoch};
     for (size_t i = 0; i < origins.size(); ++i) {
         seen.answers["cdn/origin/" + std::to_string(i) + "/" + pod] = {origins[i] ? 200 : 502, ""};
     }
 }
 
-void saysCircuit(plan::Observed& seen, const std::string& pod, int state) {
+void setCircuitAnswer(plan::Observed& seen, const std::string& pod, int state) {
     seen.answers["loadBalancer/circuit/" + pod] = {
         200, "scalableapp_circuit_state " + std::to_string(state) + "\n"};
     seen.silentSince.erase("loadBalancer/circuit/" + pod);

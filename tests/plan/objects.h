@@ -29,10 +29,10 @@ base::Json object(const plan::Plan& plan, const std::string& kind);
 base::Json edgePod(const std::string& name, const std::string& epoch = "");
 
 // Sets an edge pod's poll response: its cache epoch, and which origins it can reach.
-void saysEdge(plan::Observed& seen, const std::string& pod, const std::string& epoch,
-              const std::vector<bool>& origins = {true});
+void setEdgeAnswer(plan::Observed& seen, const std::string& pod, const std::string& epoch,
+                   const std::vector<bool>& origins = {true});
 // Sets the circuit breaker state that a balancer reports: closed (0), half-open (1) or open (2).
-void saysCircuit(plan::Observed& seen, const std::string& pod, int state);
+void setCircuitAnswer(plan::Observed& seen, const std::string& pod, int state);
 // Records that a balancer has not answered polls for the duration `since`.
 void isSilent(plan::Observed& seen, const std::string& balancer, std::chrono::seconds since);
 

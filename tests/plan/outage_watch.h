@@ -12,18 +12,19 @@ namespace plan_test {
 // Keeps the last status as the reconciler does. Unless `withReadyWeb` is off, the web pods are always ready.
 class OutageWatch {
   public:
-    std::vector<std::string> downIn(base::Json status) {
+    std::vector<std::string> downIn(const base::Json& written) {
+        auto status = api::fromJson<api::AppStatus>(written);
         if (withReadyWeb) {
-            status["web"]["ready"] = 1;
+            status.web.edit().ready = 1;
         }
-        plan::recordStartingTiers(status, object_);
+        plan::recordStartingTiers(status, last_);
         std::vector<std::string> out;
         for (const auto& [tier, isDown] : plan::tiersDown(status)) {
             if (isDown) {
                 out.push_back(tier);
             }
         }
-        object_["status"] = std::move(status);
+        last_ = std::move(status);
         return out;
     }
 
@@ -31,14 +32,12 @@ class OutageWatch {
         return downIn(plan::planApp(spec, seen).status);
     }
 
-    std::vector<std::string> starting() const {
-        return object_.at("status").value("startingTiers", std::vector<std::string>());
-    }
+    std::vector<std::string> starting() const { return last_.startingTiers; }
 
     bool withReadyWeb = true;
 
   private:
-    base::Json object_ = base::Json::object();
+    api::AppStatus last_;
 };
 
 }  // namespace plan_test

@@ -61,7 +61,9 @@ TEST(Platform, IsFoundInThePodsEnvironment) {
 
 TEST(Platform, ReachesThePluginThroughTheStatus) {
     const api::Platform other{.domain = "company.test", .ipv6 = true, .openShift = true};
-    EXPECT_EQ(api::platformOf({{"status", plan::planApp(everyTier(other), {}).status}}), other);
+    EXPECT_EQ(
+        api::platformOf(api::fromJson<api::AppStatus>(plan::planApp(everyTier(other), {}).status)),
+        other);
     EXPECT_FALSE(plan::planApp(everyTier({}), {}).status.contains("platform"));
 }
 
@@ -186,8 +188,8 @@ TEST(Platform, EdgesThatLastinglyCannotConnectAreReported) {
     cluster.settle();
     auto& seen = cluster.seen;
     setWebReadyFor(cluster, 60s);
-    plan_test::saysEdge(seen, plan_test::nameOfObject(*cluster.pods("cdn").at(0)),
-                        base::textAt(cluster.last.status, "/cdn/epoch"), {false});
+    plan_test::setEdgeAnswer(seen, plan_test::nameOfObject(*cluster.pods("cdn").at(0)),
+                             base::textAt(cluster.last.status, "/cdn/epoch"), {false});
     const auto reasonWith = [&](const plan::PodAnswer& answer) {
         for (const auto& poll : plan::pollsOf(cluster.app, seen)) {
             if (poll.path == "/connection") {

@@ -268,7 +268,7 @@ TEST_F(ReleaseHistory, ARecordOfOperator03KeepsItsNumbersAndSaysWhatItLacks) {
 TEST_F(ReleaseHistory, ARegionThatStopsItsJobsStartsNoReleaseAndARollbackKeepsThem) {
     release(R"({"jobs":[{"name":"report","schedule":"@daily","command":["r"]}]})");
     auto draining = parsed();
-    draining.remembered.region.drainingSince = seen_.now;
+    draining.status.geo.edit().drainingSince = seen_.now;
     const auto planned = plan::planApp(draining, seen_);
     EXPECT_EQ(base::arrayAt(planned.status, "/web/releases").size(), 1U);
     store_ = plan_test::object(planned, plan::kReleaseStoreKind);

@@ -94,7 +94,7 @@ std::set<std::string> Resizing::cpus() const {
     return out;
 }
 
-int64_t Resizing::podsAsked() const {
+int64_t Resizing::podsAwaitingResize() const {
     auto pods = all("Pod");
     return std::count_if(pods.begin(), pods.end(), [](const Json* pod) {
         return !base::sameJson(*base::at(*pod, "/spec/containers/0/resources"),

@@ -28,7 +28,7 @@ class Resizing {
     std::vector<const base::Json*> all(const std::string& kind) const;
     // Returns the distinct CPU requests of all pods, live ReplicaSets and Deployments.
     std::set<std::string> cpus() const;
-    int64_t podsAsked() const;  // Counts the pods whose resize is still pending.
+    int64_t podsAwaitingResize() const;  // Counts the pods whose resize is still pending.
 
     api::ScalableApp app;
     plan::Observed seen;

@@ -71,12 +71,13 @@ class SafetyRestart : public testing::Test {
     }
 
     std::string reason() const {
-        const auto* found = api::findCondition(cluster_.app.conditions, plan::kSafetyFixPending);
+        const auto* found =
+            api::findCondition(cluster_.app.status.conditions, plan::kSafetyFixPending);
         return found == nullptr ? "" : found->reason;
     }
 
     std::string message(const char* type = plan::kSafetyFixPending) const {
-        const auto* found = api::findCondition(cluster_.app.conditions, type);
+        const auto* found = api::findCondition(cluster_.app.status.conditions, type);
         return found == nullptr ? "" : found->message;
     }
 
@@ -171,17 +172,17 @@ TEST_F(SafetyRestart, WaitsForAnOperationAndForAJobOfTheOperator) {
     auto seen = cluster_.seen;
     seen.environment.restartTurn = RestartTurn::Granted;
     const auto decision = [&] {
-        auto conditions = cluster_.app.conditions;
+        auto conditions = cluster_.app.status.conditions;
         plan::stepSafetyRestart(cluster_.app, {database}, seen, conditions);
         return api::findCondition(conditions, plan::kSafetyFixPending)->message;
     };
-    database.state.operations = {{{"kind", "Move"}, {"step", "Copying"}}};
+    database.state.operations = {{.kind = api::OperationKind::Move, .step = "Copying"}};
     EXPECT_THAT(decision(), HasSubstr("waits while the operation Move is running"));
     database.state.operations.clear();
-    database.state.summary["clusters"][0]["backup"]["running"] = true;
+    database.state.summary.sharding.edit().clusters.emplace_back().backup.edit().running = true;
     EXPECT_THAT(decision(), HasSubstr("waits while a backup is running"));
-    database.state.summary.clear();
-    database.state.operations = {{{"kind", "Switchover"}, {"step", "Succeeded"}}};
+    database.state.summary.sharding.reset();
+    database.state.operations = {{.kind = api::OperationKind::Switchover, .step = "Succeeded"}};
     EXPECT_THAT(decision(), HasSubstr("restarting"));
     seen.children.push_back(
         {{"kind", "Job"},
@@ -222,8 +223,8 @@ TEST_F(SafetyRestart, HasFailedIfTheNewTemplateIsNeverAccepted) {
         plan_test::remember(cluster_.app, plan::planApp(cluster_.app, cluster_.seen));
         EXPECT_EQ(reason(), expected);
         // The reconciler replaces both with its own problem.
-        api::removeCondition(cluster_.app.conditions, "Reconciling");
-        api::removeCondition(cluster_.app.conditions, "Stalled");
+        api::removeCondition(cluster_.app.status.conditions, "Reconciling");
+        api::removeCondition(cluster_.app.status.conditions, "Stalled");
         cluster_.pass(std::chrono::seconds(cluster_.app.progressDeadlineSeconds));
     }
 }

@@ -30,10 +30,10 @@ Simulation& Simulation::operator=(Simulation&&) noexcept = default;
 Simulation::~Simulation() = default;
 
 void Simulation::spec(const api::ScalableApp& next) {
-    auto conditions = app.conditions;
+    auto conditions = app.status.conditions;
     auto generation = app.generation + 1;
     app = next;
-    app.conditions = conditions;
+    app.status.conditions = conditions;
     app.generation = generation;
 }
 
@@ -75,12 +75,12 @@ void Simulation::silence(const std::string& group) {
 }
 
 bool Simulation::step() {
-    const auto conditions = app.conditions;
+    const auto conditions = app.status.conditions;
     last = plan::planApp(app, seen);
     remember(app, last);
     const bool wrote = model_->follow(app, last, seen);
     EXPECT_EQ(model_->refusal(), "");
-    return wrote || app.conditions != conditions;
+    return wrote || app.status.conditions != conditions;
 }
 
 void Simulation::settle() {

@@ -111,7 +111,7 @@ void silenceAnEdge(Simulation& cluster) {
 void cutOffTheOrigin(Simulation& cluster) {
     cluster.breakPods("shop-edge");
     cluster.settle();
-    saysEdge(cluster.seen, nameOfObject(*cluster.pods("cdn").at(0)), "", {false});
+    setEdgeAnswer(cluster.seen, nameOfObject(*cluster.pods("cdn").at(0)), "", {false});
 }
 
 void loseTheCertificate(Simulation& cluster) {

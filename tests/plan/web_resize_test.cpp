@@ -110,7 +110,7 @@ TEST_F(WebResize, AFewAtATimeAndToldSo) {
     cluster.settle();
     cluster.app = withCpu("200m", 12);
     cluster.operate();
-    EXPECT_EQ(cluster.podsAsked(), 3);
+    EXPECT_EQ(cluster.podsAwaitingResize(), 3);
     EXPECT_EQ(cluster.operate(), 0U);  // they are on their way
     cluster.control();
     cluster.operate();
@@ -256,10 +256,10 @@ TEST_F(WebResize, APodOfARolloutThatHangsAsksForWhatItHas) {
     cluster.operate();
     cluster.control();
     cluster.operate();  // gives up
-    EXPECT_EQ(cluster.podsAsked(), 1);
+    EXPECT_EQ(cluster.podsAwaitingResize(), 1);
     // The Deployment's controller is not there at all.
     cluster.operate();
-    EXPECT_EQ(cluster.podsAsked(), 0);
+    EXPECT_EQ(cluster.podsAwaitingResize(), 0);
     cluster.settle();
     EXPECT_EQ(cluster.cpus(), Names{"1k"});
     expectNothingMoves();
@@ -314,7 +314,7 @@ TEST_F(WebResize, WhatTheServerRefusesIsRolledFor) {
     cluster.seen.refusedPatches.clear();
     cluster.settle();
     EXPECT_EQ(cluster.rollouts, 1);
-    EXPECT_EQ(cluster.podsAsked(), 0);
+    EXPECT_EQ(cluster.podsAwaitingResize(), 0);
     EXPECT_FALSE((*cluster.find("Deployment", "shop-web"))["metadata"]["annotations"].contains(
         "scalableapp.dev/resize"));
     EXPECT_NE(fallback(cluster).find("exceeded quota"), std::string::npos);

@@ -15,9 +15,9 @@ using testing::Not;
 
 const kube::ObjectKey kCounted{"ns", "shop"};
 
-class CountBook : public testing::Test {
+class CountTracker : public testing::Test {
   protected:
-    CountBook() { app.cdn.emplace(); }
+    CountTracker() { app.cdn.emplace(); }
 
     // A look at this time, with the answers of these pods.
     std::map<std::string, Counts> look(std::chrono::seconds at,
@@ -35,10 +35,10 @@ class CountBook : public testing::Test {
 
     api::ScalableApp app;
     runtime::Metrics metrics;
-    reconcile::CountBook book{metrics};
+    reconcile::CountTracker book{metrics};
 };
 
-TEST_F(CountBook, WhatIsNewGoesIntoTheMetrics) {
+TEST_F(CountTracker, WhatIsNewGoesIntoTheMetrics) {
     look(0s, {{"a", {{"hit", 10}, {"stale", 1}}}, {"b", {{"hit", 5}}}});
     look(1s, {{"a", {{"hit", 12}, {"fetched", 3}, {"failed", 1}}}});
     look(2s, {});
@@ -54,7 +54,7 @@ TEST_F(CountBook, WhatIsNewGoesIntoTheMetrics) {
     EXPECT_THAT(text, HasSubstr(R"(cdn_fetches_total{name="shop",namespace="ns",result="ok"} 2)"));
 }
 
-TEST_F(CountBook, OnlyTheStartAndTheEndOfManyErrorsNeedAReconcile) {
+TEST_F(CountTracker, OnlyTheStartAndTheEndOfManyErrorsNeedAReconcile) {
     const auto counted = [&](std::chrono::seconds at, const std::string& pod, int good, int bad) {
         const base::Json report{{"maxConnections", 9}, {"answered", good}, {"failed", bad}};
         return book.add(kCounted,
@@ -71,7 +71,7 @@ TEST_F(CountBook, OnlyTheStartAndTheEndOfManyErrorsNeedAReconcile) {
     EXPECT_TRUE(counted(60s, "a", 2000, 506)) << "b has not answered for long";
 }
 
-TEST_F(CountBook, TheTimedResponsesOfABalancerAreExported) {
+TEST_F(CountTracker, TheTimedResponsesOfABalancerAreExported) {
     const auto reports = [&](const std::string& pod, const std::string& counts) {
         book.add(kCounted, {.id = "loadBalancer/usage/" + pod, .path = "", .tier = "loadBalancer"},
                  {200, R"({"maxConnections":9,"abandoned":0)" + counts + "}"}, {});
@@ -86,7 +86,7 @@ TEST_F(CountBook, TheTimedResponsesOfABalancerAreExported) {
     EXPECT_THAT(text, HasSubstr("scalableapp_static_responses_total" + labels + "0"));
 }
 
-TEST_F(CountBook, AnAnswerBetweenReconcilesGoesIntoTheMetrics) {
+TEST_F(CountTracker, AnAnswerBetweenReconcilesGoesIntoTheMetrics) {
     const plan::PodRequest poll{.id = "cdn/tally/edge-1", .path = "/tally/", .tier = "cdn"};
     for (const char* hits : {"3", "10"}) {
         book.add({"ns", "shop"}, poll,
@@ -95,7 +95,7 @@ TEST_F(CountBook, AnAnswerBetweenReconcilesGoesIntoTheMetrics) {
     EXPECT_THAT(metrics.text(), testing::ContainsRegex("\"hit\"[^ ]* 10\n"));
 }
 
-TEST_F(CountBook, AnAppThatIsGoneOrHasNoEdgesHasNoSuchMetrics) {
+TEST_F(CountTracker, AnAppThatIsGoneOrHasNoEdgesHasNoSuchMetrics) {
     look(0s, {{"a", {{"hit", 1}}}});
     book.forget(kCounted);
     EXPECT_THAT(metrics.text(), Not(HasSubstr("cdn_responses_total{")));
@@ -106,7 +106,7 @@ TEST_F(CountBook, AnAppThatIsGoneOrHasNoEdgesHasNoSuchMetrics) {
     EXPECT_THAT(metrics.text(), Not(HasSubstr("cdn_responses_total{")));
 }
 
-TEST_F(CountBook, LatelyIsTenToTwentySeconds) {
+TEST_F(CountTracker, LatelyIsTenToTwentySeconds) {
     auto stale = [&](std::chrono::seconds at, int64_t count) {
         return look(at, {{"a", {{"stale", count}}}})["a"]["stale"];
     };

@@ -87,11 +87,11 @@ class Environment : public testing::Test {
     plan::Environment look(reconcile::EnvironmentReader& reader, const Json& object) {
         auto got = tryToLook(reader, object);
         EXPECT_TRUE(got.ok());
-        return got.valueOr({});
+        return got.value_or({});
     }
     static kube::ApiResult<plan::Environment> tryToLook(reconcile::EnvironmentReader& reader,
                                                         const Json& object) {
-        return reader.look(*api::parseScalableApp(object, api::UnknownFields::Ignore), object, {});
+        return reader.look(*api::parseScalableApp(object, api::UnknownFields::Ignore), {});
     }
 
     Cluster cluster;
@@ -246,7 +246,7 @@ TEST_F(Environment, ARestartIsNoReasonToCallAnExposedAppUnready) {
     server.put(reconcile::scalableApps(), exposed("Gateway"));
     auto exposure = [&] {
         auto app = server.find(reconcile::scalableApps(), {"ns", "shop"});
-        const auto conditions = api::parseConditions(base::arrayAt(*app, "/status/conditions"));
+        const auto conditions = api::statusIn<api::StatusConditions>(*app).conditions;
         const auto* exposed = api::findCondition(conditions, "Exposed");
         return exposed == nullptr ? "" : exposed->reason;
     };

@@ -53,7 +53,7 @@ class Levels : public testing::Test {
 
     const kube::ObjectKey app_{"ns", "shop"};
     base::WallTime now_{1'800'000'000s};
-    reconcile::LevelBook book_;
+    reconcile::LevelTracker book_;
 };
 
 TEST_F(Levels, AreTheSumOfThePodsOnceThereAreTenSeconds) {

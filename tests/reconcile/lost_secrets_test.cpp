@@ -129,6 +129,16 @@ TEST_F(LostSecrets, AreReportedAlsoAcrossARestart) {
     EXPECT_THAT(status(), HasSubstr("GeneratedSecretMissing")) << "no answer is no evidence";
 }
 
+TEST_F(LostSecrets, AreReportedInAStatusThatIsFullOfOtherWarnings) {
+    api::AppStatus previous;
+    previous.warnings = {{.reason = "GeneratedSecretMissing"}};
+    api::AppStatus status;
+    status.warnings.resize(api::kMostWarnings, {.reason = "VolumeAlmostFull"});
+    first_.reconciler.missingSecrets().report({"ns", "other"}, previous, status);
+    ASSERT_THAT(status.warnings, SizeIs(api::kMostWarnings));
+    EXPECT_EQ(status.warnings.back().reason, "GeneratedSecretMissing");
+}
+
 TEST_F(LostSecrets, AreFoundBesideANamespaceWhoseDryRunsHang) {
     auto& missing = first_.reconciler.missingSecrets();
     for (const char* name : {"blog", "wiki"}) {
@@ -145,8 +155,8 @@ TEST_F(LostSecrets, AreFoundBesideANamespaceWhoseDryRunsHang) {
                                                       {"uid", app.at("metadata").at("uid")}});
         pod["spec"]["volumes"][0]["secret"]["secretName"] = std::string(name).append("-pg");
         world_.server->put(test::typeOf("Pod"), pod);
-        Json status;
-        missing.report({"hanging", name}, app, status);
+        api::AppStatus status;
+        missing.report({"hanging", name}, {}, status);
     }
     world_.sync();
     int hung = 0;
@@ -207,11 +217,12 @@ TEST_F(LostSecrets, AnotherKeyIsStillBlamedAfterATierWasAdded) {
 }
 
 TEST(OtherKey, ReplacesTheRefusalOfATier) {
-    auto status = Json::parse(R"({"conditions": [{"type": "QueueReady", "reason": "LoginRefused"}],
-                                  "causes": [{"tier": "queue", "reason": "LoginRefused"}]})");
+    auto status = api::fromJson<api::AppStatus>(
+        Json::parse(R"({"conditions": [{"type": "QueueReady", "reason": "LoginRefused"}],
+                                  "causes": [{"tier": "queue", "reason": "LoginRefused"}]})"));
     EXPECT_TRUE(reconcile::hasRefusedLogin(status));
     reconcile::blameOtherKey(status);
-    EXPECT_THAT(base::dumpJson(status), Not(HasSubstr("LoginRefused")));
+    EXPECT_THAT(base::dumpJson(api::toJson(status)), Not(HasSubstr("LoginRefused")));
 }
 
 }  // namespace

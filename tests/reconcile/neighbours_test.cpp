@@ -98,7 +98,8 @@ class Neighbours : public testing::TestWithParam<bool> {
     }
 
     std::shared_ptr<test::ApiServer> server_ = std::make_shared<test::ApiServer>();
-    std::shared_ptr<test::Troubled> troubled_ = std::make_shared<test::Troubled>(server_);
+    std::shared_ptr<test::FaultyTransport> troubled_ =
+        std::make_shared<test::FaultyTransport>(server_);
     int edits_ = 0;
 };
 

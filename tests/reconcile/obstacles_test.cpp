@@ -325,6 +325,22 @@ TEST(Obstacles, ASpecThatCannotBeReadStallsAndHeals) {
     EXPECT_TRUE(world.find("Deployment", "shop-web"));
 }
 
+TEST(Obstacles, ASpecThatCannotBeReadKeepsWhatANewerOperatorStored) {
+    World world;
+    world.put(test::app());
+    const Json canary{{"step", "Unheard"}, {"unheard", true}};
+    world.editApp([&](Json& object) {
+        object["spec"]["web"]["port"] = "http";
+        object["status"] = {{"canary", canary}};
+    });
+    world.pass();
+    EXPECT_EQ(base::textAt(world.condition("Stalled"), "/reason"), "InvalidSpec");
+    EXPECT_EQ(world.find("ScalableApp", "shop")->at("status").at("canary"), canary);
+    world.server->forgetRequests();
+    world.pass();
+    EXPECT_EQ(world.server->mutations(), 0U);
+}
+
 TEST(Obstacles, ObserveWritesOnlyTheStatus) {
     World world;
     auto watched = test::app();

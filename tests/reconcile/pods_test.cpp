@@ -31,7 +31,7 @@ HttpStub::Handler saying(const std::string& text, int status = 200) {
 }
 
 kube::ApiResult<std::string> noKey(const std::stop_token&) {
-    return base::failWith(
+    return std::unexpected(
         kube::ApiError{.kind = kube::ErrorKind::Forbidden, .message = "may not read it"});
 }
 

@@ -211,7 +211,7 @@ TEST_P(CrashAfter, AnyWriteTheNextOperatorConverges) {
         }
         kube::ApiError dead;
         dead.kind = kube::ErrorKind::Unreachable;
-        return kube::ApiResult<kube::HttpResponse>(base::failWith(dead));
+        return kube::ApiResult<kube::HttpResponse>(std::unexpected(dead));
     });
     first.pass();
     first.server->onRequest({});

@@ -123,7 +123,8 @@ class Standby : public testing::Test {
     uint16_t open_ = *listener_.listen("127.0.0.1", 0);
     uint16_t closed_ = support::freePort();
     std::shared_ptr<test::ApiServer> server_ = std::make_shared<test::ApiServer>();
-    std::shared_ptr<test::Troubled> troubled_ = std::make_shared<test::Troubled>(server_);
+    std::shared_ptr<test::FaultyTransport> troubled_ =
+        std::make_shared<test::FaultyTransport>(server_);
     kube::Client client_{troubled_, {}};
     test::FakeClock clock_;
     runtime::Store apps_;

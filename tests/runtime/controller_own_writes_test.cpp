@@ -68,14 +68,14 @@ TEST_F(OwnWrites, AStoreThatCatchesUpWakesWhoWaitsForIt) {
                                return scope == "services/ns" || storeVersion >= std::stoi(version);
                            });
     storeVersion = 11;
-    c.viewMoved("pods");
+    c.cacheAdvanced("pods");
     settle();
     EXPECT_EQ(calls.count(), 1);
     storeVersion = 12;
-    c.viewMoved("deployments");
+    c.cacheAdvanced("deployments");
     settle();
     EXPECT_EQ(calls.count(), 1) << "not its store";
-    c.viewMoved("pods");  // and the clock stands still
+    c.cacheAdvanced("pods");  // and the clock stands still
     calls.wait(2);
 }
 

@@ -54,7 +54,7 @@ class Leases final : public runtime::LeaseClient {
     static kube::ApiResult<kube::ObjectPtr> fail(ErrorKind kind) {
         kube::ApiError error;
         error.kind = kind;
-        return base::failWith(error);
+        return std::unexpected(error);
     }
     template <class F>
     kube::ApiResult<kube::ObjectPtr> guarded(F what) {

@@ -136,15 +136,15 @@ TEST(ManagerEnd, ALeaseLostInADrainCutsOffWhatDoesNotEnd) {
 }
 
 // A transport that breaks its promise: requests about the lease hang, stop or no stop.
-class Hanging final : public test::ToServer {
+class Hanging final : public test::ForwardingTransport {
   public:
-    using ToServer::ToServer;
+    using ForwardingTransport::ForwardingTransport;
     kube::ApiResult<kube::HttpResponse> send(const kube::HttpRequest& request,
                                              std::stop_token stop) override {
         if (request.target.find("/leases") != std::string::npos) {
             hangs.wait(true);
         }
-        return ToServer::send(request, std::move(stop));
+        return ForwardingTransport::send(request, std::move(stop));
     }
     std::atomic<bool> hangs{false};
 };

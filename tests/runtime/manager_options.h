@@ -34,9 +34,9 @@ inline runtime::ManagerOptions shortLease(runtime::ManagerOptions options) {
 }
 
 // A transport that forwards to the in-memory server. Subclasses alter some of the requests.
-class ToServer : public kube::Transport {
+class ForwardingTransport : public kube::Transport {
   public:
-    explicit ToServer(std::shared_ptr<ApiServer> server) : server_(std::move(server)) {}
+    explicit ForwardingTransport(std::shared_ptr<ApiServer> server) : server_(std::move(server)) {}
     kube::ApiResult<kube::HttpResponse> send(const kube::HttpRequest& request,
                                              std::stop_token stop) override {
         return server_->send(request, std::move(stop));

@@ -197,17 +197,17 @@ TEST_F(ManagerTest, AStandbyTaskMayWriteAndEndsWhenItsProcessLeads) {
 }
 
 // The way to the server, until it is cut.
-class Cable final : public test::ToServer {
+class Cable final : public test::ForwardingTransport {
   public:
-    using ToServer::ToServer;
+    using ForwardingTransport::ForwardingTransport;
     kube::ApiResult<kube::HttpResponse> send(const kube::HttpRequest& request,
                                              std::stop_token stop) override {
         if (cut) {
             kube::ApiError error;
             error.kind = kube::ErrorKind::Unreachable;
-            return base::failWith(std::move(error));
+            return std::unexpected(std::move(error));
         }
-        return ToServer::send(request, std::move(stop));
+        return ForwardingTransport::send(request, std::move(stop));
     }
     std::atomic<bool> cut{false};
 };

@@ -119,7 +119,7 @@ TEST(Namespaces, MoreSlowOnesThanWorkersLeaveTheLastEighth) {
 TEST(Namespaces, ListsThatHangKeepNoOtherRequestWaiting) {
     constexpr int kLists = 100;
     const auto server = std::make_shared<test::ApiServer>();
-    const auto troubled = std::make_shared<test::Troubled>(server);
+    const auto troubled = std::make_shared<test::FaultyTransport>(server);
     troubled->begin({.part = "/namespaces/sick-", .paged = true});
     runtime::Manager manager(test::managerOptions(troubled, "a"));
     for (int i = 0; i < kLists; ++i) {
@@ -134,7 +134,7 @@ TEST(Namespaces, ListsThatHangKeepNoOtherRequestWaiting) {
 
 TEST(Namespaces, OneThatLosesItsRoleIsReportedAndLeftAloneUntilItIsBack) {
     const auto server = std::make_shared<test::ApiServer>();
-    const auto troubled = std::make_shared<test::Troubled>(server);
+    const auto troubled = std::make_shared<test::FaultyTransport>(server);
     runtime::Manager manager(test::managerOptions(troubled, "a"));
     std::atomic<int> reconciles = 0;
     std::atomic<int> refusals = 0;
@@ -164,7 +164,7 @@ TEST(Namespaces, OneThatLosesItsRoleIsReportedAndLeftAloneUntilItIsBack) {
 
 TEST(Namespaces, AReconcileThatHangsDoesNotKeepTheLeaseForTheWholeGrace) {
     const auto server = std::make_shared<test::ApiServer>();
-    const auto troubled = std::make_shared<test::Troubled>(server);
+    const auto troubled = std::make_shared<test::FaultyTransport>(server);
     troubled->begin({.part = "/namespaces/sick/"});
     auto options = test::managerOptions(troubled, "a");
     options.grace = 1h;
@@ -187,7 +187,7 @@ TEST(Namespaces, AReconcileThatHangsDoesNotKeepTheLeaseForTheWholeGrace) {
 
 TEST(Namespaces, OneWhoseEventsHangHoldsUpThoseOfOthersOnlyOnce) {
     const auto server = std::make_shared<test::ApiServer>();
-    const auto troubled = std::make_shared<test::Troubled>(server);
+    const auto troubled = std::make_shared<test::FaultyTransport>(server);
     troubled->begin({.part = "/namespaces/sick/"});
     kube::Client client(troubled, {});
     runtime::EventRecorder events(client, "example.dev/operator", "pod-1", base::systemClock());

@@ -174,7 +174,7 @@ void Scenario::afterReconciled(size_t write, std::function<void()> act) {
     act_ = std::move(act);
 }
 
-std::vector<std::string> Scenario::trespasses() const {
+std::vector<std::string> Scenario::writesWithoutLease() const {
     std::lock_guard lock(mutex_);
     return trespasses_;
 }

@@ -65,7 +65,7 @@ class Scenario {
     std::optional<size_t> leader() const;
     // Returns the writes that replicas made while another held the lease. Events are excluded,
     // because their thread may be suspended between checking the lease and sending the request.
-    std::vector<std::string> trespasses() const;
+    std::vector<std::string> writesWithoutLease() const;
     // Deletes the Service in a replica's name, as a faulty operator would, to test the checks.
     void misbehave(size_t which = 0);
     // Calls `act` on another thread after write number `write` is applied, before its response.

@@ -86,10 +86,11 @@ std::string takeoverRun(size_t write, End end) {
         return where + "made and deleted" + run.counts().str() + ", undisturbed" +
                reference().counts.back().str() + "\n" + run.log();
     }
-    auto trespasses = run.trespasses();
-    return trespasses.empty()
+    auto writesWithoutLease = run.writesWithoutLease();
+    return writesWithoutLease.empty()
                ? ""
-               : where + "written without the lease:" + joined(trespasses) + "\n" + run.log();
+               : where + "written without the lease:" + joined(writesWithoutLease) + "\n" +
+                     run.log();
 }
 
 TEST(Takeover, AfterWritesFromBeginToEnd) {
@@ -117,12 +118,12 @@ TEST(Takeover, AWriteWithoutTheLeaseIsFound) {
     ASSERT_TRUE(leader);
     run.act(0);
     ASSERT_TRUE(run.settleAs(reference().states[0])) << run.log();
-    EXPECT_TRUE(run.trespasses().empty()) << joined(run.trespasses());
+    EXPECT_TRUE(run.writesWithoutLease().empty()) << joined(run.writesWithoutLease());
     run.misbehave(*leader);
-    EXPECT_TRUE(run.trespasses().empty()) << joined(run.trespasses());
+    EXPECT_TRUE(run.writesWithoutLease().empty()) << joined(run.writesWithoutLease());
     ASSERT_TRUE(run.settleAs(reference().states[0])) << run.log();
     run.misbehave(1 - *leader);
-    EXPECT_EQ(run.trespasses().size(), 1U);
+    EXPECT_EQ(run.writesWithoutLease().size(), 1U);
 }
 
 }  // namespace

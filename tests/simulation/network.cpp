@@ -141,7 +141,7 @@ kube::ApiResult<kube::HttpResponse> Wire::send(const kube::HttpRequest& request,
             return;
         }
         if (network.outage || world.chance(faults.refused)) {
-            return settle(back, base::failWith(broken()));
+            return settle(back, std::unexpected(broken()));
         }
         if (world.chance(faults.busy)) {
             return settle(back, world.chance(0.5)
@@ -154,7 +154,7 @@ kube::ApiResult<kube::HttpResponse> Wire::send(const kube::HttpRequest& request,
         auto answer = network.arrive(who, *intention, request);
         if (world.chance(faults.lostAnswer)) {
             world.trace(who + " is not told");
-            return settle(back, base::failWith(broken()));
+            return settle(back, std::unexpected(broken()));
         }
         if (world.chance(faults.lateAnswer)) {
             world.trace(who + " is told that it took too long");
@@ -169,8 +169,8 @@ kube::ApiResult<kube::HttpResponse> Wire::send(const kube::HttpRequest& request,
     }
     // Closing a connection overtakes what was sent over it, or not.
     pending->forgotten = world.chance(0.5);
-    return base::failWith(stop.stop_requested() ? cancelled()
-                                                : error(ErrorKind::Timeout, "no answer in time"));
+    return std::unexpected(stop.stop_requested() ? cancelled()
+                                                 : error(ErrorKind::Timeout, "no answer in time"));
 }
 
 // --- watches
@@ -219,20 +219,20 @@ kube::ApiResult<void> Wire::stream(const kube::HttpRequest& request, const LineH
     bool initial = request.target.find("sendInitialEvents") != std::string::npos;
     world.wait([&] { return stop.stop_requested(); }, world.steady() + way());
     if (stop.stop_requested()) {
-        return base::failWith(cancelled());
+        return std::unexpected(cancelled());
     }
     if (network_.outage || world.chance(faults.refused)) {
-        return base::failWith(error(ErrorKind::Unreachable, "connection refused"));
+        return std::unexpected(error(ErrorKind::Unreachable, "connection refused"));
     }
     if (world.chance(faults.busy)) {
-        return base::failWith(error(ErrorKind::TooManyRequests, "too many requests", 429));
+        return std::unexpected(error(ErrorKind::TooManyRequests, "too many requests", 429));
     }
     if (!streamedLists_ && initial) {
-        return base::failWith(error(ErrorKind::Invalid, "sendInitialEvents: forbidden", 422));
+        return std::unexpected(error(ErrorKind::Invalid, "sendInitialEvents: forbidden", 422));
     }
     auto watch = network_.server().openWatch(request.target);
     if (!watch) {
-        return base::failWith(watch.error());
+        return std::unexpected(watch.error());
     }
     auto life = drawLife(request);
     auto result = follow(**watch, life, onLine, stop);
@@ -260,22 +260,22 @@ kube::ApiResult<void> Wire::follow(test::WatchHandle& watch, const Life& life,
         }
         if (watch.ended()) {
             auto failure = watch.error();
-            return failure ? kube::ApiResult<void>(base::failWith(*failure))
+            return failure ? kube::ApiResult<void>(std::unexpected(*failure))
                            : kube::ApiResult<void>();
         }
         world.wait([&] { return over() || network_.changes() != seen; }, life.ends);
         world.wait(over, world.steady() + way());
     }
     if (stop.stop_requested()) {
-        return base::failWith(cancelled());
+        return std::unexpected(cancelled());
     }
     if (network_.outage) {
-        return base::failWith(error(ErrorKind::Unreachable, "connection reset"));
+        return std::unexpected(error(ErrorKind::Unreachable, "connection reset"));
     }
     if (!life.lastWords.empty()) {
         onLine(life.lastWords);
     }
-    return life.failure ? kube::ApiResult<void>(base::failWith(*life.failure))
+    return life.failure ? kube::ApiResult<void>(std::unexpected(*life.failure))
                         : kube::ApiResult<void>();
 }
 

@@ -280,8 +280,8 @@ void Process::relate() {
     for (auto* informer : {&parents_, &children_}) {
         informer->share(health);
         informer->onProgress([this, plural = informer->options().type.plural] {
-            controller_.viewMoved(plural);
-            second_.viewMoved(plural);
+            controller_.cacheAdvanced(plural);
+            second_.cacheAdvanced(plural);
         });
     }
 }

@@ -1,6 +1,6 @@
 // A connection pool that replaces broken connections, for example after a failover.
 //
-//   shop::Kept<Connection> connections;
+//   shop::ConnectionPool<Connection> connections;
 //   std::optional<Answer> answer = connections.use(
 //       [&] { return open(url); },                        // a new connection, or null
 //       [&](Connection& one) { return ask(one, text); }); // nullopt if the connection is broken
@@ -19,7 +19,7 @@
 namespace shop {
 
 template <class Connection>
-class Kept {
+class ConnectionPool {
   public:
     template <class Open, class Ask>
     auto use(Open open, Ask ask) -> decltype(ask(std::declval<Connection&>())) {

@@ -4,7 +4,7 @@
 //   const shop::Rows rows = database.run("SELECT name FROM products WHERE id = $1", {"3"});
 //
 // Values are sent as parameters, never as SQL text. Statements must be idempotent: they are retried
-// when a connection breaks (see Kept), and one that times out may still have been committed. No
+// when a connection breaks (see ConnectionPool), and one that times out may still have been committed. No
 // server-side timeout is set, because a commit that is cancelled while waiting for a standby is
 // reported as successful without being replicated.
 #pragma once
@@ -48,7 +48,7 @@ class Postgres {
     };
 
     const std::string url_;
-    Kept<Connection> connections_;
+    ConnectionPool<Connection> connections_;
 };
 
 }  // namespace shop

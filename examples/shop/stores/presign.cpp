@@ -6,30 +6,30 @@
 
 #include <array>
 #include <cctype>
-#include <ctime>
+#include <chrono>
+#include <format>
 #include <string_view>
 
 namespace shop {
 namespace {
 
-constexpr std::time_t kStepSeconds = 300;
+using SigningStep = std::chrono::duration<int64_t, std::ratio<300>>;
 constexpr int kValidSeconds = 900;
 
-std::string hex(std::string_view bytes, std::string_view digits = "0123456789abcdef") {
+std::string hex(std::string_view bytes) {
     std::string out;
     for (const char c : bytes) {
-        const auto byte = static_cast<unsigned char>(c);
-        out += {digits[byte / 16], digits[byte % 16]};
+        out += std::format("{:02x}", static_cast<unsigned char>(c));
     }
     return out;
 }
 
 std::string escaped(std::string_view text, std::string_view alsoKept = "") {
     std::string out;
-    for (const char& c : text) {
+    for (const char c : text) {
         const bool kept = std::isalnum(static_cast<unsigned char>(c)) != 0 ||
                           std::string_view("-._~").contains(c) || alsoKept.contains(c);
-        out += kept ? std::string(1, c) : "%" + hex({&c, 1}, "0123456789ABCDEF");
+        out += kept ? std::string(1, c) : std::format("%{:02X}", static_cast<unsigned char>(c));
     }
     return out;
 }
@@ -47,13 +47,11 @@ std::string hmac(const std::string& key, const std::string& text) {
     return {digest.begin(), digest.end()};
 }
 
-// Returns the current time rounded down to `kStepSeconds`, formatted like "20260101T120500Z".
+// Returns the current time rounded down to a `SigningStep`, formatted like "20260101T120500Z".
 std::string signingTime() {
-    const std::time_t time = std::time(nullptr) / kStepSeconds * kStepSeconds;
-    std::tm parts{};
-    std::array<char, 32> text{};
-    return {text.data(),
-            std::strftime(text.data(), text.size(), "%Y%m%dT%H%M%SZ", gmtime_r(&time, &parts))};
+    const std::chrono::sys_seconds time =
+        std::chrono::floor<SigningStep>(std::chrono::system_clock::now());
+    return std::format("{:%Y%m%dT%H%M%SZ}", time);
 }
 
 }  // namespace

@@ -7,7 +7,7 @@
 //   }
 //   const std::optional<std::string>& greeting = (*replies)[0].text;     // nullopt if no such key
 //
-// Commands may run twice when a connection breaks (see Kept). The process must ignore SIGPIPE,
+// Commands may run twice when a connection breaks (see ConnectionPool). The process must ignore SIGPIPE,
 // because hiredis writes to connections that the server has closed.
 #pragma once
 
@@ -57,7 +57,7 @@ class Redis {
     std::unique_ptr<Connection> open() const;
 
     const Address address_;
-    Kept<Connection> connections_;
+    ConnectionPool<Connection> connections_;
 };
 
 }  // namespace shop

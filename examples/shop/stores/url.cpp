@@ -1,55 +1,25 @@
 #include "shop/stores/url.h"
 
+#include <curl/curl.h>
+
 #include <charconv>
+#include <format>
+#include <memory>
 
 namespace shop {
-namespace {
 
-bool takeNumber(std::string_view text, int base, int& value) {
-    const auto [end, error] = std::from_chars(text.begin(), text.end(), value, base);
-    return error == std::errc() && end == text.end() && !text.empty() && text.front() != '-';
-}
-
-// What stands before the first mark, which goes with it; all of it without one.
-std::string_view takeUntil(std::string_view& text, char mark) {
-    const auto part = text.substr(0, text.find(mark));
-    text.remove_prefix(std::min(text.size(), part.size() + 1));
-    return part;
-}
-
-bool takeHost(std::string_view text, Url& out) {
-    const bool bracketed = !text.empty() && text.front() == '[';
-    if (bracketed) {
-        text.remove_prefix(1);
-    }
-    out.host = takeUntil(text, bracketed ? ']' : ':');
-    if (bracketed && !text.empty()) {
-        text.remove_prefix(1);
-    }
-    const bool portFits =
-        text.empty() || (takeNumber(text, 10, out.port) && out.port > 0 && out.port < 65536);
-    return portFits && !out.host.empty();
-}
-
-bool takeLogin(std::string_view text, Url& out) {
-    const auto user = unescaped(takeUntil(text, ':'));
-    const auto password = unescaped(text);
-    out.user = user.value_or("");
-    out.password = password.value_or("");
-    return user && password;
-}
-
-}  // namespace
-
+// libcurl's own decoding would accept an invalid escape.
 std::optional<std::string> unescaped(std::string_view text) {
     std::string out;
     for (std::size_t i = 0; i < text.size(); ++i) {
-        int value = 0;
+        const auto digits = text.substr(i + 1, 2);
+        unsigned char byte = 0;
         if (text[i] != '%') {
             out += text[i];
-        } else if (i + 2 < text.size() && takeNumber(text.substr(i + 1, 2), 16, value) &&
-                   value > 0) {
-            out += static_cast<char>(value);
+        } else if (std::from_chars(digits.begin(), digits.end(), byte, 16).ptr - digits.begin() ==
+                       2 &&
+                   byte > 0) {
+            out += static_cast<char>(byte);
             i += 2;
         } else {
             return std::nullopt;
@@ -58,26 +28,32 @@ std::optional<std::string> unescaped(std::string_view text) {
     return out;
 }
 
-std::optional<Url> parseUrl(std::string_view url, std::string_view scheme) {
-    Url out;
-    if (url.substr(0, scheme.size()) != scheme || url.substr(scheme.size(), 3) != "://") {
+std::optional<Url> parseUrl(const std::string& url, std::string_view scheme) {
+    const std::unique_ptr<CURLU, void (*)(CURLU*)> parsed(curl_url(), curl_url_cleanup);
+    if (!url.starts_with(std::format("{}://", scheme)) ||
+        curl_url_set(parsed.get(), CURLUPART_URL, url.c_str(),
+                     CURLU_NON_SUPPORT_SCHEME | CURLU_PATH_AS_IS) != CURLUE_OK) {
         return std::nullopt;
     }
-    url.remove_prefix(scheme.size() + 3);
-    std::string_view authority = takeUntil(url, '/');
-    const auto path = unescaped(url.substr(0, url.find('?')));
-    if (!path) {
+    const auto part = [&](CURLUPart which) {
+        char* text = nullptr;
+        curl_url_get(parsed.get(), which, &text, 0);
+        const std::unique_ptr<char, void (*)(void*)> owner(text, curl_free);
+        return std::string(text == nullptr ? "" : text);
+    };
+    const auto user = unescaped(part(CURLUPART_USER));
+    const auto password = unescaped(part(CURLUPART_PASSWORD));
+    const auto path = unescaped(part(CURLUPART_PATH));
+    const auto host = part(CURLUPART_HOST);
+    const auto port = part(CURLUPART_PORT);
+    if (!user || !password || !path || port == "0") {
         return std::nullopt;
     }
-    out.path = *path;
-    const auto at = authority.rfind('@');
-    if (at != std::string_view::npos) {
-        if (!takeLogin(authority.substr(0, at), out)) {
-            return std::nullopt;
-        }
-        authority.remove_prefix(at + 1);
-    }
-    return takeHost(authority, out) ? std::optional(out) : std::nullopt;
+    return Url{.user = *user,
+               .password = *password,
+               .host = host.starts_with('[') ? host.substr(1, host.size() - 2) : host,
+               .port = port.empty() ? 0 : std::stoi(port),
+               .path = path->substr(1)};
 }
 
 }  // namespace shop

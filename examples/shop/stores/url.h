@@ -15,7 +15,7 @@ struct Url {
     std::string path;  // without the leading slash
 };
 
-std::optional<Url> parseUrl(std::string_view url, std::string_view scheme);
+std::optional<Url> parseUrl(const std::string& url, std::string_view scheme);
 
 // Decodes percent escapes. Returns nullopt for an invalid escape or for %00, which ends C strings.
 std::optional<std::string> unescaped(std::string_view text);

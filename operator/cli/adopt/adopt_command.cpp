@@ -27,7 +27,7 @@ kube::ApiResult<adopt::Running> runningAround(const Session& session, const std:
     auto deployment =
         client.get(*reconcile::childType("apps/v1", "Deployment"), {session.namespace_, name}, {});
     if (!deployment) {
-        return base::failWith(deployment.error());
+        return std::unexpected(deployment.error());
     }
     adopt::Running out{.deployment = (*deployment)->json()};
     struct Kind {
@@ -45,7 +45,7 @@ kube::ApiResult<adopt::Running> runningAround(const Session& session, const std:
         options.namespace_ = session.namespace_;
         auto found = client.list(*reconcile::childType(apiVersion, kind), options, {});
         if (!found) {
-            return base::failWith(found.error());
+            return std::unexpected(found.error());
         }
         for (const auto& object : found->items) {
             objects.push_back(object->json());

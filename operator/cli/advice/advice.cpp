@@ -54,12 +54,9 @@ base::Result<Footprint> footprintOf(const base::Json& manifest) {
 // Converts a JSON pointer to a field path: "/workers/0/replicas" becomes "workers[0].replicas".
 std::string fieldOf(const std::string& pointer) {
     std::string out;
-    for (size_t begin = 1; begin < pointer.size();) {
-        const size_t end = std::min(pointer.find('/', begin), pointer.size());
-        const auto name = pointer.substr(begin, end - begin);
+    for (const auto& name : base::split(pointer.substr(1), "/")) {
         const bool isIndex = name.find_first_not_of("0123456789") == std::string::npos;
         out += isIndex ? "[" + name + "]" : (out.empty() ? "" : ".") + name;
-        begin = end + 1;
     }
     return out;
 }
@@ -215,27 +212,27 @@ void warnBeforePooling(const api::ScalableApp& app, const load::Statements& stat
 
 }  // namespace
 
-base::Result<Advice> adviceFor(const AppStatus& status, const load::Load& load,
+base::Result<Advice> adviceFor(const AppSnapshot& snapshot, const load::Load& load,
                                load::Statements statements) {
-    auto app = api::parseScalableApp(status.app, api::UnknownFields::Ignore);
+    auto app = api::parseScalableApp(snapshot.app, api::UnknownFields::Ignore);
     if (!app) {
         return base::fail(app.error().message);
     }
-    load::correctShardRates(app->lastStatus);
+    load::correctShardRates(app->status);
     auto checks = checksOf(*app, load);
     std::ranges::stable_sort(checks, std::greater(), &Check::pressure);
-    Advice out{.view = status.view, .notMeasured = load.notMeasured};
+    Advice out{.view = snapshot.view, .notMeasured = load.notMeasured};
     // The steps seen so far. Several database clusters can need the same step, which is listed
     // once.
     std::set<std::string> steps;
     for (auto& check : checks) {
         warnBeforePooling(*app, statements, check);
         if (check.pressure < kDue && check.isPrecaution) {
-            out.suggestions.push_back(stepOf(status.app, std::move(check)));
+            out.suggestions.push_back(stepOf(snapshot.app, std::move(check)));
         } else if (check.pressure < kDue) {
             out.others.push_back(std::move(check));
         } else if (steps.insert(check.id == "Backlog" ? check.evidence : check.step).second) {
-            out.due.push_back(stepOf(status.app, std::move(check)));
+            out.due.push_back(stepOf(snapshot.app, std::move(check)));
         }
     }
     noteUnknownCpu(load, out);
@@ -251,7 +248,8 @@ base::Result<Advice> adviceFor(const AppStatus& status, const load::Load& load,
 std::string text(const Advice& advice) {
     const auto& view = advice.view;
     std::string out = view.name + " in " + view.namespace_ +
-                      (view.stage.empty() ? "" : ": growth stage " + view.stage) + "\n";
+                      (view.status.stage.empty() ? "" : ": growth stage " + view.status.stage) +
+                      "\n";
     if (!view.errors.empty()) {
         out += "First of all, requests fail: " + view.errors +
                "\n  what to do: " + view.errorsRemedy + "\n";
@@ -295,7 +293,7 @@ std::string text(const Advice& advice) {
 base::Json json(const Advice& advice) {
     base::Json out{{"name", advice.view.name},
                    {"namespace", advice.view.namespace_},
-                   {"stage", advice.view.stage},
+                   {"stage", advice.view.status.stage},
                    {"ready", advice.view.ready},
                    {"tooLittleTraffic", advice.tooLittleTraffic},
                    {"steps", base::Json::array()},

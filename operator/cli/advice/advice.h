@@ -38,7 +38,7 @@ struct Advice {
 };
 
 // Builds the advice from the measurements. Fails if the ScalableApp is not valid.
-base::Result<Advice> adviceFor(const AppStatus& status, const load::Load& load,
+base::Result<Advice> adviceFor(const AppSnapshot& snapshot, const load::Load& load,
                                load::Statements statements = {});
 
 std::string text(const Advice& advice);

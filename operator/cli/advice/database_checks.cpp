@@ -71,7 +71,7 @@ void adviseCache(const Cluster& cluster, Check& check) {
 
 void adviseReads(const Cluster& cluster, double reads, Check& check) {
     const auto onStandbys =
-        load::transactionRate(cluster.app.lastStatus, load::standbysOf(cluster.members));
+        load::transactionRate(cluster.app.status, load::standbysOf(cluster.members));
     if (cluster.standbyCount() == 0) {
         check.step =
             "add standbys, have the application read from DATABASE_RO_URL, and restart its pods";
@@ -91,7 +91,7 @@ void adviseReads(const Cluster& cluster, double reads, Check& check) {
 
 void checkPrimary(const Cluster& cluster, std::vector<Check>& out) {
     const auto& primary = cluster.primary;
-    const auto rate = load::transactionRate(cluster.app.lastStatus, {&primary});
+    const auto rate = load::transactionRate(cluster.app.status, {&primary});
     const auto reads = load::readShare(primary, rate);
     if (!primary.cpuShare || !rate || !reads) {
         return;
@@ -110,7 +110,7 @@ void checkPrimary(const Cluster& cluster, std::vector<Check>& out) {
 void checkStandbys(const Cluster& cluster, std::vector<Check>& out) {
     const auto standbys = load::standbysOf(cluster.members);
     const auto share = load::average(standbys, &load::PodLoad::cpuShare);
-    const auto rate = load::transactionRate(cluster.app.lastStatus, standbys);
+    const auto rate = load::transactionRate(cluster.app.status, standbys);
     // A standby that is busy without queries is only replaying the primary's writes.
     if (!share || !rate || *rate < 1) {
         return;
@@ -229,7 +229,7 @@ void checkPool(const api::ScalableApp& app, const load::Load& load, double busie
     if (pooler.mode == api::kSessionMode && !pooler.namesPoolSize) {
         adviseTransactionMode(check);
     } else if (app.database->sharding) {
-        adviseLargerShardPools(*app.database, plan::shardMapOf(app.lastStatus), check);
+        adviseLargerShardPools(*app.database, app.status.sharding->shards, check);
     }
     out.push_back(std::move(check));
 }
@@ -237,7 +237,7 @@ void checkPool(const api::ScalableApp& app, const load::Load& load, double busie
 // Advises moving a hot shard to its own cluster. The step is due only if its cluster is busy.
 void checkHotShard(const api::ScalableApp& app, const api::Sharding& sharding,
                    const load::Load& load, std::vector<Check>& out) {
-    const auto map = plan::shardMapOf(app.lastStatus);
+    const auto& map = app.status.sharding->shards;
     const auto* hot = plan::findShard(map, hotShard(app));
     if (hot == nullptr || !hot->cluster) {
         return;

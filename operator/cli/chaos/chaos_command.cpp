@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <chrono>
+#include <format>
 #include <functional>
 #include <iostream>
 #include <thread>
@@ -10,7 +11,6 @@
 #include "base/json.h"
 #include "base/text.h"
 #include "chaos/model/kinds.h"
-#include "chaos/report/findings.h"
 #include "chaos/report/report.h"
 #include "cli/chaos/chaos_objects.h"
 #include "cli/chaos/chaos_run.h"
@@ -60,16 +60,15 @@ std::string row(const std::vector<std::string>& cells) {
 }
 
 // "CPULimit, 1 caveat". Their texts would not leave a run on one line.
-std::string notesCell(const base::Json& document) {
-    std::string out;
-    for (const auto& finding : chaos::report::findingsIn(document)) {
-        out.append(out.empty() ? "" : ", ").append(base::oneLine(finding.reason));
+std::string notesCell(const base::Json& run, const chaos::run::Status& status) {
+    std::vector<std::string> notes;
+    for (const auto& finding : status.findings) {
+        notes.push_back(base::oneLine(finding.reason));
     }
-    if (const auto caveats = chaos::report::caveatsIn(document).size(); caveats > 0) {
-        out += (out.empty() ? "" : ", ") + std::to_string(caveats) +
-               (caveats == 1 ? " caveat" : " caveats");
+    if (const auto caveats = chaos::report::caveatsOf(run, status).size(); caveats > 0) {
+        notes.push_back(std::format("{} {}", caveats, caveats == 1 ? "caveat" : "caveats"));
     }
-    return out;
+    return base::join(notes, ", ");
 }
 
 // Connects and does `use` with the cluster. Answers its exit code, or that of what went wrong.
@@ -139,10 +138,11 @@ int chaosList(const Globals& globals, const ChaosFlags&) {
     std::string table = row({"RUN", "APP", "FAULT", "PHASE", "VERDICT", "REASON", "FINDINGS"});
     for (const auto& run : runs) {
         out.push_back(chaos::report::document(run));
+        const auto status = api::statusIn<chaos::run::Status>(run);
         table += row({base::textAt(run, "/metadata/name"), base::textAt(run, "/spec/app"),
-                      base::textAt(run, "/spec/fault/type"), base::textAt(run, "/status/phase"),
-                      base::textAt(run, "/status/verdict"), base::textAt(run, "/status/reason"),
-                      notesCell(out.back())});
+                      base::textAt(run, "/spec/fault/type"),
+                      run.contains("status") ? api::word(status.phase) : "",
+                      api::word(status.verdict), status.reason, notesCell(run, status)});
     }
     std::cout << (globals.output == "text" ? table : render(out, globals.output));
     return kOk;

@@ -8,7 +8,9 @@
 #include "chaos/controller/abort.h"
 #include "chaos/controller/pause.h"
 #include "chaos/controller/sweep.h"
+#include "chaos/model/experiment_status.h"
 #include "chaos/model/kinds.h"
+#include "chaos/model/schedule_status.h"
 #include "chaos/report/report.h"
 #include "chaos/report/series.h"
 
@@ -26,6 +28,7 @@ struct Acceptance {
     const char* is;  // what the value is: generation, until
 };
 
+template <class Status>
 int accept(const ChaosCluster& cluster, const kube::ResourceType& type, const std::string& name,
            const std::string& output,
            const std::function<Acceptance(const kube::Object&)>& acceptanceOf) {
@@ -35,7 +38,7 @@ int accept(const ChaosCluster& cluster, const kube::ResourceType& type, const st
     if (!got) {
         return refuseChaos(what, got.error());
     }
-    auto judgedRuns = base::intAt((*got)->json(), "/status/statistics/judged").value_or(0);
+    auto judgedRuns = api::statusIn<Status>((*got)->json()).statistics->judged;
     if (judgedRuns == 0) {
         return complain(what + " has no judged run to accept", kFailed);
     }
@@ -149,18 +152,20 @@ int reportSeries(const ChaosCluster& cluster, const std::string& experiment,
 
 int acceptStatistics(const ChaosCluster& cluster, const std::string& experiment,
                      const std::string& output) {
-    return accept(cluster, kChaosExperiments, experiment, output, [](const kube::Object& object) {
-        auto generation = std::to_string(object.meta().generation);
-        return Acceptance{generation, "of generation " + generation, "generation"};
-    });
+    return accept<chaos::ExperimentStatus>(
+        cluster, kChaosExperiments, experiment, output, [](const kube::Object& object) {
+            auto generation = std::to_string(object.meta().generation);
+            return Acceptance{generation, "of generation " + generation, "generation"};
+        });
 }
 
 int acceptSchedule(const ChaosCluster& cluster, const std::string& schedule,
                    const std::string& output) {
-    return accept(cluster, chaos::kChaosSchedules, schedule, output, [](const kube::Object&) {
-        auto now = base::formatTime(base::systemClock().wall());
-        return Acceptance{now, "until " + now, "until"};
-    });
+    return accept<chaos::ScheduleStatus>(
+        cluster, chaos::kChaosSchedules, schedule, output, [](const kube::Object&) {
+            auto now = base::formatTime(base::systemClock().wall());
+            return Acceptance{now, "until " + now, "until"};
+        });
 }
 
 int abortOne(const ChaosCluster& cluster, const std::string& name, const std::string& why,

@@ -7,6 +7,7 @@
 #include "api/condition.h"
 #include "api/object.h"
 #include "chaos/controller/experiment_reconciler.h"
+#include "chaos/model/experiment_status.h"
 #include "chaos/model/kinds.h"
 #include "chaos/model/restore.h"
 #include "chaos/report/report.h"
@@ -25,7 +26,7 @@ using chaos::kChaosRuns;
 constexpr int kPatience = 30;
 
 bool resilient(const Json& run) {
-    return base::textAt(run, "/status/verdict") == "Resilient";
+    return api::statusIn<chaos::run::Status>(run).verdict == chaos::run::Verdict::Resilient;
 }
 
 // The runs of one generation of an experiment, as far as they were followed.
@@ -158,19 +159,18 @@ kube::ApiResult<Json> follow(const ChaosCluster& cluster, const std::string& nam
     for (;; cluster.pause()) {
         auto got = cluster.client.get(kChaosRuns, {cluster.namespace_, name}, {});
         if (!got && !got.error().transient()) {
-            return base::failWith(got.error());
+            return std::unexpected(got.error());
         }
         if (!got) {
             continue;
         }
         auto run = (*got)->json();
-        const auto& timeline = base::arrayAt(run, "/status/timeline");
-        for (; told < timeline.size() && progress != nullptr; ++told) {
-            auto time = base::textAt(timeline[told], "/time");
-            *progress << (time.size() > 19 ? time.substr(11, 8) : time) << "  "
-                      << base::textAt(timeline[told], "/what") << std::endl;
+        const auto status = api::statusIn<chaos::run::Status>(run);
+        for (; told < status.timeline.size() && progress != nullptr; ++told) {
+            const auto& [time, what] = status.timeline[told];
+            *progress << base::formatMicroTime(time).substr(11, 8) << "  " << what << std::endl;
         }
-        if (base::textAt(run, "/status/phase") == "Done") {
+        if (status.isDone()) {
             return run;
         }
     }
@@ -199,10 +199,11 @@ Outlook outlookOf(const Json& experiment, int64_t generation) {
     if (now != generation) {
         return {Coming::Never, "the experiment was changed or started again meanwhile"};
     }
-    if (base::intAt(experiment, "/status/observedGeneration") != generation) {
+    const auto status = api::statusIn<chaos::ExperimentStatus>(experiment);
+    if (status.observedGeneration != generation) {
         return {Coming::NobodySaw, ""};
     }
-    for (const auto& one : api::parseConditions(base::arrayAt(experiment, "/status/conditions"))) {
+    for (const auto& one : status.conditions) {
         if (one.type == "Complete" && one.reason == chaos::kNameTaken) {
             return {Coming::NobodySaw, one.message};
         }

@@ -1,10 +1,12 @@
 #include "cli/chaos/run_several.h"
 
+#include <algorithm>
 #include <iostream>
 #include <set>
 #include <utility>
 
 #include "base/clock.h"
+#include "base/text.h"
 #include "chaos/controller/experiment_reconciler.h"
 #include "chaos/model/kinds.h"
 #include "cli/chaos/suite/formats.h"
@@ -22,14 +24,13 @@ suite::Experiment scorecardEntry(const base::Json& experiment, const std::string
 }
 
 std::string distinctValues(const std::vector<base::Json>& experiments, const char* pointer) {
-    std::set<std::string> seen;
-    std::string out;
+    std::vector<std::string> values;
     for (const auto& experiment : experiments) {
-        if (const auto value = base::textAt(experiment, pointer); seen.insert(value).second) {
-            out += (out.empty() ? "" : ", ") + value;
+        if (auto value = base::textAt(experiment, pointer); !std::ranges::contains(values, value)) {
+            values.push_back(std::move(value));
         }
     }
-    return out;
+    return base::join(values, ", ");
 }
 
 // Runs the experiment and adds a scorecard row for each run. An error ends the experiment.

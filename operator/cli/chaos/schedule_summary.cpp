@@ -1,9 +1,9 @@
 #include "cli/chaos/schedule_summary.h"
 
-#include "api/object.h"
 #include "base/json.h"
 #include "base/text.h"
 #include "chaos/model/kinds.h"
+#include "chaos/model/schedule_status.h"
 #include "chaos/report/findings.h"
 #include "chaos/schedule/standing.h"
 #include "kube/client.h"
@@ -15,15 +15,19 @@ namespace {
 // that time as soon as it is reached.
 constexpr std::chrono::minutes kScheduleOverdue{5};
 
-std::string problemOfSchedule(const base::Json& schedule, base::WallTime now) {
-    const bool hasStatus = base::at(schedule, "/status/conditions") != nullptr;
-    const auto expected = chaos::schedule::timeIn(
-        schedule, hasStatus ? "/status/nextScheduleTime" : "/metadata/creationTimestamp");
+std::string problemOfSchedule(const base::Json& schedule, const chaos::ScheduleStatus& status,
+                              base::WallTime now) {
+    auto expected = status.nextScheduleTime;
+    if (base::WallTime created;
+        status.conditions.empty() &&
+        base::parseTime(base::textAt(schedule, "/metadata/creationTimestamp"), created)) {
+        expected = created;
+    }
     if (expected && now > *expected + kScheduleOverdue) {
         return "the chaos controller has not processed it since " + base::formatTime(*expected) +
                ": kubectl scalableapp check";
     }
-    const auto problem = chaos::schedule::problemOf(schedule);
+    const auto problem = chaos::schedule::problemOf(status);
     return problem ? base::oneLine(problem->text) : "";
 }
 
@@ -44,25 +48,26 @@ std::vector<std::string> ScheduleSummary::notes() const {
 
 ScheduleSummary summaryOfSchedule(const base::Json& schedule, base::WallTime now) {
     const auto name = base::textAt(schedule, "/metadata/name");
-    auto line = name + ": " + base::textAt(schedule, "/status/lastVerdict", "no verdict yet");
-    if (const auto ended = chaos::schedule::timeIn(schedule, "/status/lastRunTime")) {
-        line += " at " + base::formatTime(*ended);
+    const auto status = api::statusIn<chaos::ScheduleStatus>(schedule);
+    auto line =
+        name + ": " + (status.lastVerdict ? api::word(status.lastVerdict) : "no verdict yet");
+    if (status.lastRunTime) {
+        line += " at " + base::formatTime(*status.lastRunTime);
     }
-    const auto* scheduled = api::conditionOf(schedule, "Scheduled");
-    if (const auto next = base::textAt(schedule, "/status/nextScheduleTime"); !next.empty()) {
-        line += ", next at " + next;
-    } else if (scheduled != nullptr && base::viewAt(*scheduled, "/status") == "False") {
-        line += ", starts no runs (" + base::textAt(*scheduled, "/reason") + ")";
+    const auto* scheduled = api::findCondition(status.conditions, "Scheduled");
+    if (status.nextScheduleTime) {
+        line += ", next at " + base::formatTime(*status.nextScheduleTime);
+    } else if (scheduled != nullptr && scheduled->status == api::kFalse) {
+        line += ", starts no runs (" + scheduled->reason + ")";
     }
-    if (const auto waiting = base::arrayAt(schedule, "/status/pendingNotifications").size()) {
+    if (const auto waiting = status.pendingNotifications.size()) {
         line += ", messages not yet accepted by the webhook: " + std::to_string(waiting);
     }
-    const auto status = schedule.value("status", base::Json::object());
     return {.name = name,
             .line = line,
-            .problem = problemOfSchedule(schedule, now),
-            .findings = chaos::report::findingsIn(status),
-            .caveats = chaos::report::caveatsIn(status)};
+            .problem = problemOfSchedule(schedule, status, now),
+            .findings = status.findings,
+            .caveats = status.caveats};
 }
 
 std::vector<ScheduleSummary> readSchedules(kube::Client& client, const std::string& namespace_,

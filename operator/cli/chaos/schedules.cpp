@@ -36,7 +36,7 @@ std::string scheduleHistoryText(const base::Json& history) {
 std::string scheduleJunit(const base::Json& schedule, const std::vector<base::Json>& runs) {
     std::vector<base::Json> documents;
     for (const auto& one : runs) {
-        if (base::at(one, "/status/verdict") != nullptr &&
+        if (api::statusIn<chaos::run::Status>(one).verdict &&
             chaos::report::isOfCurrentExperiment(one, schedule)) {
             documents.push_back(chaos::report::document(one));
         }

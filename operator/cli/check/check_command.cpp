@@ -61,7 +61,7 @@ class Questions {
     void forgive() { hidden_.clear(); }
 
     base::Json raw(const std::string& target) {
-        auto text = error ? kube::ApiResult<std::string>(base::failWith(*error))
+        auto text = error ? kube::ApiResult<std::string>(std::unexpected(*error))
                           : client_.getRaw(target, {});
         if (!text) {
             error = text.error();
@@ -73,7 +73,7 @@ class Questions {
 
     // Nothing: it is not there.
     std::optional<base::Json> find(const kube::ResourceType& type, const std::string& name) {
-        auto object = error ? kube::ApiResult<kube::ObjectPtr>(base::failWith(*error))
+        auto object = error ? kube::ApiResult<kube::ObjectPtr>(std::unexpected(*error))
                             : client_.get(type, {"", name}, {});
         if (object) {
             return (*object)->json();
@@ -88,7 +88,7 @@ class Questions {
                                  const std::string& namespace_ = "") {
         std::vector<base::Json> out;
         auto found =
-            error ? kube::ApiResult<kube::ObjectList>(base::failWith(*error))
+            error ? kube::ApiResult<kube::ObjectList>(std::unexpected(*error))
                   : client_.list(type, {.namespace_ = namespace_, .labelSelector = selector}, {});
         if (!found) {
             fail(found.error(), type.plural);
@@ -102,7 +102,7 @@ class Questions {
 
     bool allowed(const std::string& group, const std::string& resource) {
         auto review =
-            error ? kube::ApiResult<kube::ObjectPtr>(base::failWith(*error))
+            error ? kube::ApiResult<kube::ObjectPtr>(std::unexpected(*error))
                   : client_.create(
                         kReviews,
                         {{"apiVersion", kReviews.apiVersion()},
@@ -247,7 +247,8 @@ void askWhetherCurrent(Questions& ask, const base::Json& app, Verdict otherwise)
     const auto name = base::textAt(app, "/metadata/name");
     const auto namespace_ = base::textAt(app, "/metadata/namespace");
     const auto pods = ask.list(chaos::kPods, std::string(api::kAppLabel) + "=" + name, namespace_);
-    const auto why = whyOutOfDate(app, pods, base::systemClock().wall());
+    const auto why =
+        whyOutOfDate(api::statusIn<api::AppStatus>(app), pods, base::systemClock().wall());
     if (!why.empty() || ask.hides()) {
         ask.add({otherwise,
                  "the status of " + namespace_ + "/" + name + " is out of date (" + why + ")",
@@ -286,7 +287,7 @@ void addScheduleChecks(const std::vector<ScheduleSummary>& schedules, std::vecto
     for (const auto& one : schedules) {
         const bool isUnread = one.name.empty();
         // A quick fallback has a caveat too, so that is no warning.
-        const auto caveats = chaos::report::notesAfterVerdict({{"caveats", one.caveats}});
+        const auto caveats = chaos::report::notesAfterVerdict({}, one.caveats);
         checks.push_back({isUnread || !one.problem.empty() ? Verdict::Warning : Verdict::Good,
                           (isUnread ? "chaos schedules " : "chaos schedule ") + one.line + caveats,
                           isUnread ? "a cluster administrator's `check` says more" : one.problem});

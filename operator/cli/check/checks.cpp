@@ -175,10 +175,9 @@ Check appsCheck(const std::vector<Json>& apps) {
     return first.empty() ? good(what) : Check{Verdict::Warning, what, first};
 }
 
-Verdict verdictOfWarning(const Json& warning, const Json& status) {
-    const auto reason = textAt(warning, "/reason");
-    const bool undecided = reason == "EarlierRepository" &&
-                           base::boolAt(status, "/backup/decisionNeeded").value_or(false);
+Verdict verdictOfWarning(const api::WarningStatus& warning, const api::AppStatus& status) {
+    const auto& reason = warning.reason;
+    const bool undecided = reason == "EarlierRepository" && status.backup->decisionNeeded;
     return undecided || reason == "HostShared" || reason == "ConfigMapMissing" ? Verdict::Bad
                                                                                : Verdict::Warning;
 }
@@ -187,12 +186,13 @@ std::vector<Check> warningChecks(const std::vector<Json>& apps) {
     std::map<std::string, Check> first;
     std::map<std::string, std::set<const Json*>> affected;
     for (const auto& app : apps) {
-        for (const auto& warning : base::arrayAt(app, "/status/warnings")) {
-            const auto reason = textAt(warning, "/reason");
-            const Check check{verdictOfWarning(warning, app.at("status")),
+        const auto status = api::statusIn<api::AppStatus>(app);
+        for (const auto& warning : status.warnings) {
+            const auto& reason = warning.reason;
+            const Check check{verdictOfWarning(warning, status),
                               reason + ": " + textAt(app, "/metadata/namespace") + "/" +
                                   textAt(app, "/metadata/name"),
-                              textAt(warning, "/message")};
+                              warning.message};
             if (auto& shown = first.try_emplace(reason, check).first->second;
                 shown.verdict < check.verdict) {
                 shown = check;
@@ -225,8 +225,9 @@ std::vector<Check> conditionChecks(const std::vector<Json>& apps) {
         Check check{Verdict::Warning, subject.what, ""};
         size_t count = 0;
         for (const auto& app : apps) {
-            const auto* condition = api::conditionOf(app, subject.type);
-            if (condition == nullptr || textAt(*condition, "/status") != subject.status ||
+            const auto status = api::statusIn<api::StatusConditions>(app);
+            const auto* condition = api::findCondition(status.conditions, subject.type);
+            if (condition == nullptr || condition->status != subject.status ||
                 ++count > kMostNames) {
                 continue;
             }

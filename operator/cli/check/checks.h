@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "api/status/app.h"
 #include "base/json_fwd.h"
 
 namespace cli {
@@ -35,7 +36,7 @@ Check definitionCheck(const std::string& name, const base::Json* definition);
 Check processCheck(const std::string& component, const std::vector<base::Json>& deployments);
 Check appsCheck(const std::vector<base::Json>& apps);
 // Returns the verdict for one item of `status.warnings`.
-Verdict verdictOfWarning(const base::Json& warning, const base::Json& status);
+Verdict verdictOfWarning(const api::WarningStatus& warning, const api::AppStatus& status);
 // Returns a check for each reason in `status.warnings`, naming the first application that has it.
 std::vector<Check> warningChecks(const std::vector<base::Json>& apps);
 // Returns a check for each of these problems that any application has: pending restarts, and

@@ -7,7 +7,7 @@
 
 #include "api/pod.h"
 #include "base/json.h"
-#include "base/lower_case.h"
+#include "base/text.h"
 
 namespace cli {
 namespace {
@@ -106,7 +106,7 @@ Check storageCheck(const std::vector<Json>& storageClasses) {
                 "storageclass.kubernetes.io/is-default-class=true"};
     }
     const auto driver = base::textAt(*found, "/provisioner");
-    if (std::ranges::find(kDriversWithOwnOwners, driver) != kDriversWithOwnOwners.end()) {
+    if (std::ranges::contains(kDriversWithOwnOwners, driver)) {
         return {Verdict::Warning,
                 "the default StorageClass " + base::textAt(*found, "/metadata/name") + " (" +
                     driver + ") may not let a pod own its files",

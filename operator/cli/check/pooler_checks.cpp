@@ -2,13 +2,12 @@
 
 #include <chrono>
 #include <string>
-#include <utility>
 
 #include "api/labels.h"
 #include "api/pod.h"
 #include "cli/common/pod_state.h"
+#include "cli/common/target.h"
 #include "plan/database/names.h"
-#include "reconcile/resources.h"
 
 namespace cli {
 
@@ -30,25 +29,17 @@ std::vector<Check> poolerChecks(const Globals& globals, const NamedApp& named,
     // In `Transaction` mode, the status already reports lost session state. Release 0.8 writes no
     // mode to the status, so before an upgrade this check reports the state that the pooler will
     // erase.
-    if (!app.database || base::textAt(app.lastStatus, "/pooler/mode") == api::kTransactionMode) {
+    if (!app.database || app.status.pooler->mode == api::PoolMode::Transaction) {
         return {};
     }
-    const auto pods =
-        named.client.list(*reconcile::childType("v1", "Pod"),
-                          {.namespace_ = app.namespace_,
-                           .labelSelector = std::string(api::kAppLabel) + "=" + app.name},
-                          {});
-    if (!pods) {
-        return {poolingCheck({.problem = pods.error().str()})};
+    auto members = podsOf(named.client, named.key, "");
+    if (!members) {
+        return {poolingCheck({.problem = members.error().str()})};
     }
-    std::vector<base::Json> members;
-    for (const auto& object : pods->items) {
-        if (auto pod = object->json();
-            api::isReadyPod(pod) && labelOf(pod, api::kTierLabel) == plan::kDatabaseTier) {
-            members.push_back(std::move(pod));
-        }
-    }
-    if (members.empty()) {
+    std::erase_if(*members, [](const base::Json& pod) {
+        return !api::isReadyPod(pod) || labelOf(pod, api::kTierLabel) != plan::kDatabaseTier;
+    });
+    if (members->empty()) {
         return {};
     }
     const auto kubectl = Kubectl::find(globals, named.session);
@@ -56,7 +47,7 @@ std::vector<Check> poolerChecks(const Globals& globals, const NamedApp& named,
         return {poolingCheck({.problem = kubectl.error().message})};
     }
     return {
-        poolingCheck(load::StatementReader(kubectl, members, std::chrono::seconds(0)).finish())};
+        poolingCheck(load::StatementReader(kubectl, *members, std::chrono::seconds(0)).finish())};
 }
 
 }  // namespace cli

@@ -7,6 +7,7 @@
 
 #include "cli/advice/bulkhead.h"
 #include "cli/plan/ceilings.h"
+#include "cli/status/causes.h"
 #include "plan/cache/clients.h"
 #include "plan/capacity.h"
 #include "plan/common/proxy_limits.h"
@@ -14,8 +15,6 @@
 
 namespace cli {
 namespace {
-
-using base::textAt;
 
 class Checklist {
   public:
@@ -42,34 +41,27 @@ class Checklist {
         checks_.push_back(holds ? Check{Verdict::Good, good, ""} : Check{otherwise, bad, remedy});
     }
 
-    bool isTrue(const char* type) const {
-        const auto* condition = api::findCondition(app_.conditions, type);
-        return condition != nullptr && condition->status == api::kTrue;
-    }
-
     std::string command(const char* verb) const {
         return std::string("kubectl scalableapp ") + verb + " " + app_.name + " -n " +
                app_.namespace_;
     }
 
     void checkStatus() {
-        item(isTrue("Ready"), "Ready", "not Ready", command("status"), Verdict::Bad);
-        item(!isTrue("RestartPending"), "no restart is pending",
+        item(isTrue(app_.status, "Ready"), "Ready", "not Ready", command("status"), Verdict::Bad);
+        item(!isTrue(app_.status, "RestartPending"), "no restart is pending",
              "servers run an earlier operator's pod template", command("status"));
-        const auto& points = base::arrayAt(app_.lastStatus, "/singlePointsOfFailure");
-        if (points.empty() && isTrue("Ready")) {
+        const auto& points = app_.status.singlePointsOfFailure;
+        if (points.empty() && isTrue(app_.status, "Ready")) {
             checks_.push_back({Verdict::Good, "no single point of failure", ""});
         }
         for (const auto& point : points) {
-            checks_.push_back({Verdict::Warning,
-                               textAt(point, "/tier") + ": " + textAt(point, "/what"),
-                               textAt(point, "/why")});
+            checks_.push_back({Verdict::Warning, point.tier + ": " + point.what, point.why});
         }
-        for (const auto& warning : base::arrayAt(app_.lastStatus, "/warnings")) {
+        for (const auto& warning : app_.status.warnings) {
             // passedCeilings() reports this one
-            if (textAt(warning, "/reason") != plan::kNoRoomForPods) {
-                checks_.push_back({verdictOfWarning(warning, app_.lastStatus),
-                                   textAt(warning, "/reason"), textAt(warning, "/message")});
+            if (warning.reason != plan::kNoRoomForPods) {
+                checks_.push_back(
+                    {verdictOfWarning(warning, app_.status), warning.reason, warning.message});
             }
         }
     }
@@ -154,10 +146,10 @@ class Checklist {
         item(database.backup->bucket.has_value(), "backups are outside the cluster",
              "backups are lost with the cluster",
              "set `s3`, `gcs` or `azure` in `database.backup`");
-        item(isTrue("BackupReady") && isTrue("ArchiveHealthy"),
+        item(isTrue(app_.status, "BackupReady") && isTrue(app_.status, "ArchiveHealthy"),
              "backups and WAL archive are current", "backups or WAL archive are not current",
              command("status"), Verdict::Bad);
-        item(isTrue("RehearsalPassed"), "the last restore rehearsal passed",
+        item(isTrue(app_.status, "RehearsalPassed"), "the last restore rehearsal passed",
              "no restore rehearsal has passed",
              "kubectl -n " + app_.namespace_ + " create job rehearsal --from=cronjob/" + app_.name +
                  "-rehearsal");

@@ -1,6 +1,5 @@
 #include "cli/check/upgrade_checks.h"
 
-#include <boost/algorithm/string/join.hpp>
 #include <format>
 #include <map>
 #include <string>
@@ -8,6 +7,7 @@
 
 #include "api/labels.h"
 #include "base/json.h"
+#include "base/text.h"
 #include "kube/object.h"
 #include "plan/older_servers.h"
 #include "plan/stateful/kept_template.h"
@@ -31,8 +31,7 @@ std::vector<Check> upgradeChecks(const std::vector<base::Json>& apps,
             out.push_back(
                 {Verdict::Bad,
                  std::format("{} has servers from before {}, and would only be observed: {}",
-                             key.str(), plan::kPreviousRelease,
-                             boost::algorithm::join(servers, ", ")),
+                             key.str(), plan::kPreviousRelease, base::join(servers, ", ")),
                  std::format("with the operator and plugin {}, run: kubectl scalableapp restart {} "
                              "-n {} --pending",
                              plan::kPreviousRelease, key.name, key.namespace_)});

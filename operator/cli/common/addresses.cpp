@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <initializer_list>
 
-#include "base/lower_case.h"
+#include "base/text.h"
 
 namespace cli {
 namespace {

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/text.h"
 #include "cli/common/command_line.h"
 
 namespace cli {
@@ -32,13 +33,9 @@ inline void addName(CLI::App& command, std::string& name) {
 template <typename Value>
 CLI::Option* addChoice(CLI::App& command, const char* name, Value& value,
                        const std::vector<std::string>& choices, const char* about) {
-    std::string listed;
-    for (const auto& choice : choices) {
-        listed += (listed.empty() ? "" : "|") + choice;
-    }
     return command.add_option(name, value, about)
         ->check(CLI::IsMember(choices).description(""))
-        ->type_name(listed);
+        ->type_name(base::join(choices, "|"));
 }
 
 }  // namespace cli

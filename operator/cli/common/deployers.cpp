@@ -124,7 +124,7 @@ Json readManagedFields(kube::Client& client, const kube::ObjectKey& key,
                        const kube::ResourceType& type) {
     // The object is read as raw text, because the client drops `managedFields` from parsed objects.
     const auto text = client.getRaw(type.path(key), {});
-    const auto whole = base::parseJson(text.valueOr("")).valueOr(Json::object());
+    const auto whole = base::parseJson(text.value_or("")).value_or(Json::object());
     return base::arrayAt(whole, "/metadata/managedFields");
 }
 

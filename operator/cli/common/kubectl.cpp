@@ -1,59 +1,30 @@
 #include "cli/common/kubectl.h"
 
-#include <fcntl.h>
-#include <sys/wait.h>
 #include <unistd.h>
-#ifdef __linux__
-#include <sys/prctl.h>
-#endif
 
-#include <array>
-#include <csignal>
-#include <cstdlib>
-#include <filesystem>
 #include <iostream>
-#include <sstream>
-#include <thread>
 
-#include "base/descriptors.h"
 #include "base/text.h"
 #include "cli/common/interrupt.h"
-#include "kube/environment.h"
 
 namespace cli {
 namespace {
 
-constexpr int kCannotExecute = 126;
 constexpr std::chrono::milliseconds kChildPoll{10};
 
-std::vector<char*> pointersTo(Words& words) {
-    std::vector<char*> out;
-    for (auto& word : words) {
-        out.push_back(word.data());
-    }
-    out.push_back(nullptr);
-    return out;
-}
-
-// Sets up the child's standard streams. It runs between fork and exec, so it must not allocate.
-void redirectStreams(Streams streams, int pipe, Redirection redirection) {
-    const int null = open("/dev/null", O_RDWR | O_CLOEXEC);
-    if (streams == Streams::OutputOnly || streams == Streams::Captured) {
-        dup2(null, STDIN_FILENO);
-    }
-    if (streams == Streams::InputOnly || streams == Streams::Captured) {
-        dup2(streams == Streams::Captured ? pipe : null, STDOUT_FILENO);
-        dup2(STDOUT_FILENO, STDERR_FILENO);
-    }
-    if (redirection.input >= 0) {
-        dup2(redirection.input, STDIN_FILENO);
-    }
-    if (redirection.output >= 0) {
-        dup2(redirection.output, STDOUT_FILENO);
-    }
-    if (streams == Streams::Captured) {
-        setpgid(0, 0);
-    }
+kube::ChildOptions childOptionsFor(Streams streams, Redirection redirection) {
+    using kube::ChildOptions;
+    const bool isCaptured = streams == Streams::Captured;
+    const int input =
+        isCaptured || streams == Streams::OutputOnly ? ChildOptions::kNull : ChildOptions::kInherit;
+    const int output = isCaptured                      ? ChildOptions::kCapture
+                       : streams == Streams::InputOnly ? ChildOptions::kNull
+                                                       : ChildOptions::kInherit;
+    return {.input = redirection.input >= 0 ? redirection.input : input,
+            .output = redirection.output >= 0 ? redirection.output : output,
+            .errors = output,
+            .ownGroup = isCaptured,
+            .endsWithThread = true};
 }
 
 std::string forShell(const std::string& word) {
@@ -69,98 +40,17 @@ std::string forShell(const std::string& word) {
     return out + "'";
 }
 
-std::string kubectlInPath() {
-    const char* path = std::getenv("PATH");
-    std::istringstream folders(path == nullptr ? "" : path);
-    for (std::string folder; std::getline(folders, folder, ':');) {
-        std::string program = folder + "/kubectl";
-        std::error_code ignored;
-        if (!folder.empty() && std::filesystem::is_regular_file(program, ignored) &&
-            access(program.c_str(), X_OK) == 0) {
-            return program;
-        }
-    }
-    return "";
-}
-
 }  // namespace
-
-Child::Child(const std::string& program, const Words& arguments, Streams streams,
-             Redirection redirection) {
-    Words words{program};
-    words.insert(words.end(), arguments.begin(), arguments.end());
-    Words variables;
-    for (const auto& [name, value] : kube::originalEnvironment()) {
-        variables.emplace_back(name).append("=").append(value);
-    }
-    const auto argv = pointersTo(words);
-    const auto envp = pointersTo(variables);
-    std::array<int, 2> ends{-1, -1};
-    const bool piped = streams != Streams::Captured || base::openPipe(ends.data()) == 0;
-    std::cout << std::flush;
-    pid_ = piped ? fork() : -1;
-    if (pid_ == 0) {
-#ifdef __linux__  // on other systems, the child survives if the plugin is killed
-        prctl(PR_SET_PDEATHSIG, SIGTERM);
-#endif
-        std::signal(SIGPIPE, SIG_DFL);
-        redirectStreams(streams, ends[1], redirection);
-        execve(argv[0], argv.data(), envp.data());
-        _exit(kCannotExecute);
-    }
-    if (pid_ < 0) {
-        exitCode_ = kCannotExecute;
-    }
-    pipe_ = ends[0];
-    if (pipe_ >= 0) {
-        close(ends[1]);
-        fcntl(pipe_, F_SETFL, O_NONBLOCK);
-    }
-}
-
-Child::~Child() {
-    // SIGTERM comes before SIGKILL, so that kubectl can restore the terminal.
-    if (!exitCode()) {
-        kill(pid_, SIGTERM);
-    }
-    for (int i = 0; i < 200 && !exitCode(); ++i) {
-        std::this_thread::sleep_for(kChildPoll);
-    }
-    if (!exitCode()) {
-        kill(pid_, SIGKILL);
-        waitpid(pid_, nullptr, 0);
-    }
-    if (pipe_ >= 0) {
-        close(pipe_);
-    }
-}
-
-std::optional<int> Child::exitCode() {
-    int status = 0;
-    if (!exitCode_ && waitpid(pid_, &status, WNOHANG) != 0) {
-        exitCode_ = WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
-    }
-    return exitCode_;
-}
 
 int Child::wait() {
     while (!exitCode() && sleepUnlessInterrupted(kChildPoll)) {
     }
-    return interrupted() ? exitCodeOfInterrupt() : *exitCode_;
-}
-
-std::string Child::output() const {
-    std::string out;
-    std::array<char, 4096> block{};
-    for (ssize_t size = 0; (size = read(pipe_, block.data(), block.size())) > 0;) {
-        out.append(block.data(), static_cast<size_t>(size));
-    }
-    return out;
+    return interrupted() ? exitCodeOfInterrupt() : exitCode().value();
 }
 
 base::Result<Kubectl> Kubectl::find(const Globals& globals, const Session& session) {
     Kubectl out;
-    out.program_ = kubectlInPath();
+    out.program_ = kube::findProgram("kubectl");
     if (out.program_.empty()) {
         return base::fail("this verb needs kubectl, which is not in the PATH: install it");
     }
@@ -178,7 +68,9 @@ base::Result<Kubectl> Kubectl::find(const Globals& globals, const Session& sessi
 std::unique_ptr<Child> Kubectl::start(Words arguments, Streams streams,
                                       Redirection redirection) const {
     arguments.insert(arguments.begin() + 1, flags_.begin(), flags_.end());
-    return std::make_unique<Child>(program_, arguments, streams, redirection);
+    arguments.insert(arguments.begin(), program_);
+    std::cout << std::flush;
+    return std::make_unique<Child>(std::move(arguments), childOptionsFor(streams, redirection));
 }
 
 int Kubectl::exec(const std::string& pod, const std::string& container,

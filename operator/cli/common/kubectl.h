@@ -2,15 +2,13 @@
 // process is killed when the thread that started it ends.
 #pragma once
 
-#include <sys/types.h>
-
 #include <memory>
-#include <optional>
 #include <string>
 #include <vector>
 
 #include "base/result.h"
 #include "cli/common/command.h"
+#include "kube/child_process.h"
 
 namespace cli {
 
@@ -30,27 +28,13 @@ struct Redirection {
     int output = -1;
 };
 
-// A child process. The destructor terminates it.
-class Child {
+class Child : public kube::ChildProcess {
   public:
-    Child(const std::string& program, const Words& arguments, Streams streams,
-          Redirection redirection = {});
-    ~Child();
-    Child(const Child&) = delete;
-    Child& operator=(const Child&) = delete;
+    using ChildProcess::ChildProcess;
 
-    // Returns the exit code, or nothing while the process is running.
-    std::optional<int> exitCode();
     // Waits for the process and returns its exit code, or that of the interrupt that ended the
     // wait.
     int wait();
-    // Returns what the process has written since the last call. Does not block.
-    std::string output() const;
-
-  private:
-    pid_t pid_ = -1;
-    int pipe_ = -1;
-    std::optional<int> exitCode_;
 };
 
 class Kubectl {

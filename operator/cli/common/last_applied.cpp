@@ -27,7 +27,7 @@ void addChangesTo(Json& last, const Json& before, const Json& after) {
 
 Json withLastApplied(kube::Client& client, const kube::ResourceType& type,
                      const kube::ObjectKey& key, Json object) {
-    const auto whole = base::parseJson(client.getRaw(type.path(key), {}).valueOr(""));
+    const auto whole = base::parseJson(client.getRaw(type.path(key), {}).value_or(""));
     if (const auto* text = whole ? base::at(*whole, kLastAppliedPointer) : nullptr) {
         object[Json::json_pointer(kLastAppliedPointer)] = *text;
     }
@@ -35,7 +35,7 @@ Json withLastApplied(kube::Client& client, const kube::ResourceType& type,
 }
 
 Json lastAppliedOf(const Json& object) {
-    auto out = base::parseJson(base::textAt(object, kLastAppliedPointer)).valueOr(Json());
+    auto out = base::parseJson(base::textAt(object, kLastAppliedPointer)).value_or(Json());
     return out.is_object() ? out : Json::object();
 }
 

@@ -63,7 +63,7 @@ kube::ApiResult<Children> childrenOf(kube::Client& client, const kube::Meta& app
                 continue;
             }
             if (!list) {
-                return base::failWith(list.error());
+                return std::unexpected(list.error());
             }
             auto& store = stores.emplace_back(std::make_unique<runtime::Store>());
             observer.watch(type, "", *store);
@@ -76,6 +76,21 @@ kube::ApiResult<Children> childrenOf(kube::Client& client, const kube::Meta& app
     return out;
 }
 
+kube::ApiResult<std::vector<base::Json>> listAsJson(kube::Client& client,
+                                                    const kube::ResourceType& type,
+                                                    const kube::ListOptions& options) {
+    const auto list = client.list(type, options, {});
+    if (!list) {
+        return std::unexpected(list.error());
+    }
+    std::vector<base::Json> out;
+    out.reserve(list->items.size());
+    for (const auto& item : list->items) {
+        out.push_back(item->json());
+    }
+    return out;
+}
+
 kube::ApiResult<kube::ObjectPtr> listOrGet(kube::Client& client, const kube::ResourceType& type,
                                            const kube::ObjectKey& key) {
     auto one = client.get(type, key, {});
@@ -85,11 +100,12 @@ kube::ApiResult<kube::ObjectPtr> listOrGet(kube::Client& client, const kube::Res
     const auto list = client.list(
         type, {.namespace_ = key.namespace_, .fieldSelector = "metadata.name=" + key.name}, {});
     if (!list) {
-        return base::failWith(list.error());
+        return std::unexpected(list.error());
     }
     if (list->items.empty()) {
-        return base::failWith(kube::ApiError{.kind = kube::ErrorKind::NotFound,
-                                             .message = type.kind + " " + key.name + " not found"});
+        return std::unexpected(
+            kube::ApiError{.kind = kube::ErrorKind::NotFound,
+                           .message = type.kind + " " + key.name + " not found"});
     }
     return list->items.front();
 }

@@ -26,6 +26,11 @@ bool isDispensableKind(const std::string& kind);
 // dispensable.
 kube::ApiResult<Children> childrenOf(kube::Client& client, const kube::Meta& app);
 
+// Lists objects, and returns each as JSON.
+kube::ApiResult<std::vector<base::Json>> listAsJson(kube::Client& client,
+                                                    const kube::ResourceType& type,
+                                                    const kube::ListOptions& options);
+
 // Reads one object. The permission to either get or list its kind is enough.
 kube::ApiResult<kube::ObjectPtr> listOrGet(kube::Client& client, const kube::ResourceType& type,
                                            const kube::ObjectKey& key);

@@ -2,13 +2,12 @@
 
 #include <algorithm>
 #include <climits>
-#include <cmath>
 #include <cstdlib>
 #include <filesystem>
 #include <iostream>
 #include <iterator>
-#include <sstream>
 
+#include "api/fields.h"
 #include "base/text.h"
 #include "cli/common/command.h"
 #include "cli/common/yaml.h"
@@ -64,16 +63,6 @@ bool isOfKind(const base::Json& object, const std::string& kind) {
            base::stringAt(object, "/apiVersion").value_or("").starts_with("scalableapp.dev/");
 }
 
-// The field that an error of the API layer names: in front, or in quotes where it is not known.
-std::string pathOf(const std::string& message) {
-    static const std::string kUnknown = "unknown field \"";
-    if (message.starts_with(kUnknown)) {
-        return message.substr(kUnknown.size(),
-                              message.find('"', kUnknown.size()) - kUnknown.size());
-    }
-    return message.substr(0, message.find(": "));
-}
-
 // `kubectl get -o yaml` gives a List: its items, each with the lines that it has.
 std::vector<YamlDocument> itemsOf(const YamlDocument& list) {
     std::vector<YamlDocument> out;
@@ -91,36 +80,6 @@ std::vector<YamlDocument> itemsOf(const YamlDocument& list) {
         out.push_back(std::move(item));
     }
     return out;
-}
-
-// What the API layer cannot know: how the value was written.
-std::string explained(const std::string& problem) {
-    static const std::string kQuantity = "must be a quantity";
-    size_t at = problem.find(": Invalid value: ");
-    size_t end = problem.find(": " + kQuantity);
-    if (at == std::string::npos || end == std::string::npos || problem[at + 17] == '"') {
-        return problem;
-    }
-    std::string number = problem.substr(at + 17, end - at - 17);
-    auto thousandths = std::llround(std::strtod(number.c_str(), nullptr) * 1000);
-    return problem.substr(0, end) + ": write " + std::to_string(thousandths) +
-           "m, or put it in quotes";
-}
-
-// A pipeline keeps these errors, and the line's number is enough to find the value.
-std::string withoutValueOfVariable(std::string problem) {
-    static const std::string kInvalidValue = ": Invalid value";
-    const auto path = pathOf(problem);
-    const auto field = path.substr(path.rfind('.') + 1);
-    const bool isVariable = field == "env" || field.starts_with("env[") ||
-                            (field == "value" && path.find(".env[") != std::string::npos);
-    const auto begin = path.size() + kInvalidValue.size();
-    const auto end = problem.rfind(": must ");
-    if (isVariable && problem.starts_with(path + kInvalidValue) && end != std::string::npos &&
-        end > begin) {
-        problem.erase(begin, end - begin);
-    }
-    return problem;
 }
 
 void addOne(Manifests& manifests, const std::string& name, const YamlDocument& document,
@@ -160,12 +119,11 @@ void addOne(Manifests& manifests, const std::string& name, const YamlDocument& d
     if (!namespace_.empty() && metadata.is_object() && !metadata.contains("namespace")) {
         metadata["namespace"] = namespace_;
     }
-    auto app = api::parseScalableApp(manifest.object);
+    api::Problem problem;
+    auto app = api::parseScalableApp(manifest.object, problem);
     if (!app) {
-        std::istringstream lines(app.error().message);
-        for (std::string line; std::getline(lines, line);) {
-            manifests.errors.push_back(origin(document.lineOf(pathOf(line))) + ": " +
-                                       withoutValueOfVariable(explained(line)));
+        for (const auto& error : problem.all) {
+            manifests.errors.push_back(origin(document.lineOf(error.path)) + ": " + error.line);
         }
         return;
     }

@@ -1,6 +1,7 @@
 #include "cli/common/target.h"
 
 #include <algorithm>
+#include <format>
 #include <iostream>
 
 #include "api/labels.h"
@@ -66,7 +67,7 @@ kube::ApiResult<std::string> primaryAddress(const Target& target) {
         kEndpoints, {target.app.namespace_, plan::databaseWriteName(target.app, target.cluster)},
         {});
     if (!found && !found.error().is(kube::ErrorKind::NotFound)) {
-        return base::failWith(found.error());
+        return std::unexpected(found.error());
     }
     return found ? base::textAt((*found)->json(), "/subsets/0/addresses/0/ip") : "";
 }
@@ -104,19 +105,9 @@ const kube::ResourceType& secretType() {
 
 kube::ApiResult<std::vector<base::Json>> podsOf(kube::Client& client, const kube::ObjectKey& app,
                                                 const std::string& selector) {
-    kube::ListOptions options;
-    options.namespace_ = app.namespace_;
-    options.labelSelector =
-        std::string(api::kAppLabel) + "=" + app.name + (selector.empty() ? "" : "," + selector);
-    auto list = client.list(podType(), options, {});
-    if (!list) {
-        return base::failWith(list.error());
-    }
-    std::vector<base::Json> out;
-    for (const auto& pod : list->items) {
-        out.push_back(pod->json());
-    }
-    return out;
+    const auto all =
+        std::format("{}={}{}{}", api::kAppLabel, app.name, selector.empty() ? "" : ",", selector);
+    return listAsJson(client, podType(), {.namespace_ = app.namespace_, .labelSelector = all});
 }
 
 base::Result<Server> serverOf(const api::ScalableApp& app, const std::string& kind,
@@ -146,12 +137,12 @@ base::Result<Server> serverOf(const api::ScalableApp& app, const std::string& ki
 kube::ApiResult<std::vector<Endpoint>> endpointsOf(const Target& target, const Server& server) {
     auto pods = podsOf(target.client, {target.app.namespace_, target.app.name}, server.selector);
     if (!pods) {
-        return base::failWith(pods.error());
+        return std::unexpected(pods.error());
     }
     if (server.kind == plan::kDatabaseTier) {
         auto address = primaryAddress(target);
         if (!address) {
-            return base::failWith(address.error());
+            return std::unexpected(address.error());
         }
         std::erase_if(*pods, [&](const base::Json& pod) {
             return base::textAt(pod, "/status/podIP") != *address;
@@ -191,8 +182,7 @@ base::Result<Endpoint> awaitEndpoint(const Target& target, const Server& server,
 
 base::Result<Target> atCluster(const Target& target, int64_t cluster) {
     const auto& app = target.app;
-    if (cluster != 0 &&
-        (!app.database || plan::clusterStatus(app.lastStatus, cluster) == nullptr)) {
+    if (cluster != 0 && (!app.database || !app.status.sharding->hasCluster(cluster))) {
         return base::fail(app.name + " has no cluster " + std::to_string(cluster) +
                           ": see `kubectl scalableapp shards " + app.name + "`");
     }
@@ -200,9 +190,9 @@ base::Result<Target> atCluster(const Target& target, int64_t cluster) {
         .client = target.client, .app = app, .kubectl = target.kubectl, .cluster = cluster};
 }
 
-base::Result<base::Json> askBundle(const Target& target, const std::string& pod,
-                                   const std::string& container, const std::string& module,
-                                   const Words& arguments) {
+base::Result<base::Json> runPythonModuleInPod(const Target& target, const std::string& pod,
+                                              const std::string& container,
+                                              const std::string& module, const Words& arguments) {
     Words command{plan::kBundlePython, "-I", "-m", module};
     command.insert(command.end(), arguments.begin(), arguments.end());
     auto captured = target.kubectl.capture(pod, container, command);

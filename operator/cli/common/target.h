@@ -66,8 +66,8 @@ base::Result<Endpoint> awaitEndpoint(const Target& target, const Server& server,
 base::Result<Target> atCluster(const Target& target, int64_t cluster);
 
 // Runs a Python module of operator/patroni in a pod, and returns the JSON that it prints.
-base::Result<base::Json> askBundle(const Target& target, const std::string& pod,
-                                   const std::string& container, const std::string& module,
-                                   const Words& arguments);
+base::Result<base::Json> runPythonModuleInPod(const Target& target, const std::string& pod,
+                                              const std::string& container,
+                                              const std::string& module, const Words& arguments);
 
 }  // namespace cli

@@ -1,8 +1,10 @@
 #include "cli/common/tier_lists.h"
 
+#include <format>
 #include <map>
 
 #include "api/labels.h"
+#include "base/text.h"
 
 namespace cli {
 namespace {
@@ -75,12 +77,7 @@ TierPods podsOfTier(const std::string& name) {
 }
 
 std::string selectorOfTiers(const std::vector<std::string>& names) {
-    std::string list;
-    for (const auto& name : names) {
-        list += list.empty() ? "" : ",";
-        list += name;
-    }
-    return std::string(api::kTierLabel) + " in (" + list + ")";
+    return std::format("{} in ({})", api::kTierLabel, base::join(names, ","));
 }
 
 }  // namespace cli

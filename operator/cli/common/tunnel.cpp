@@ -1,11 +1,10 @@
 #include "cli/common/tunnel.h"
 
-#include <charconv>
 #include <string_view>
 
+#include "base/decimal.h"
 #include "base/text.h"
 #include "cli/common/interrupt.h"
-#include "kube/encoding.h"
 
 namespace cli {
 namespace {
@@ -14,11 +13,9 @@ namespace {
 int listeningPort(std::string_view output) {
     constexpr std::string_view kBefore = "Forwarding from 127.0.0.1:";
     const size_t at = output.find(kBefore);
-    int port = 0;
-    if (at != std::string_view::npos && output.find('\n', at) != std::string_view::npos) {
-        std::from_chars(output.data() + at + kBefore.size(), output.data() + output.size(), port);
-    }
-    return port;
+    return at == std::string_view::npos || !output.substr(at).contains('\n')
+               ? 0
+               : base::leadingNumber<int>(output.substr(at + kBefore.size())).value_or(0);
 }
 
 }  // namespace
@@ -44,8 +41,8 @@ base::Result<Tunnel> Tunnel::open(const Kubectl& kubectl, const Endpoint& to, in
             return out;
         }
     }
-    return base::fail("kubectl port-forward to " + to.pod +
-                      " failed: " + (said.empty() ? "no answer" : base::oneLine(kube::trim(said))));
+    return base::fail("kubectl port-forward to " + to.pod + " failed: " +
+                      (said.empty() ? "no answer" : base::oneLine(base::trimmed(said))));
 }
 
 bool Tunnel::isOpen() {

@@ -38,7 +38,7 @@ base::Status checkNames(const Flags& flags) {
 }
 
 int64_t volumeGiBOf(const NamedApp& source) {
-    const auto claims = claimsOf(source.client, source.key, plan::kDatabaseTier).valueOr({});
+    const auto claims = claimsOf(source.client, source.key, plan::kDatabaseTier).value_or({});
     std::vector<const Json*> each;
     each.reserve(claims.size());
     for (const auto& claim : claims) {
@@ -105,9 +105,11 @@ class Run {
                 found.error().str() + ": apply the copy's manifest first, or use --apply", kFailed);
         }
         const Json copy = (*found)->json();
-        const auto step = textAt(copy, "/status/copy/step");
-        if (base::boolAt(copy, "/spec/copy/streamed") != true ||
-            !(step.empty() || step.starts_with("WaitingFor"))) {
+        const auto step = api::statusIn<api::AppStatus>(copy).copy->step;
+        const bool waits = !step || step == api::CopyStep::WaitingForServers ||
+                           step == api::CopyStep::WaitingForIsolation ||
+                           step == api::CopyStep::WaitingForData;
+        if (base::boolAt(copy, "/spec/copy/streamed") != true || !waits) {
             return complain(key_.str() +
                                 " does not wait for data, and a load never overwrites any: for "
                                 "newer data, delete the copy and make it again",

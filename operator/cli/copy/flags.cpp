@@ -5,6 +5,8 @@
 #include <regex>
 #include <sstream>
 
+#include "base/decimal.h"
+
 namespace cli::copying {
 
 bool Flags::asksFor(const std::string& part) const {
@@ -51,7 +53,8 @@ base::Result<std::chrono::seconds> lifetimeOf(const std::string& text) {
             "--expires \"" + text +
             "\" is not a duration: write 1 to 9999 and a unit, such as 3d, 12h or 90m");
     }
-    return std::chrono::seconds(std::stoll(parts.str(1)) * kUnits.at(parts.str(2)));
+    return std::chrono::seconds(base::wholeNumber(parts.str(1)).value_or(0) *
+                                kUnits.at(parts.str(2)));
 }
 
 }  // namespace cli::copying

@@ -1,23 +1,23 @@
 #include "cli/copy/follower.h"
 
 #include <algorithm>
+#include <format>
 #include <iostream>
-#include <sstream>
 
-#include "api/object.h"
 #include "api/pod.h"
 #include "base/text.h"
 #include "cli/common/interrupt.h"
 #include "cli/copy/preconditions.h"
+#include "cli/status/causes.h"
 #include "plan/backup/repository.h"
 #include "plan/common/copy_gate.h"
 #include "plan/common/log_excerpt.h"
-#include "plan/copy/copy.h"
 #include "reconcile/resources.h"
 
 namespace cli::copying {
 namespace {
 
+using api::CopyStep;
 using base::Json;
 using base::textAt;
 using std::chrono::steady_clock;
@@ -39,13 +39,9 @@ Follower::Follower(const Target& copy, const Flags& flags, Json& report)
       deadline_(steady_clock::now() + std::chrono::seconds(flags.timeoutSeconds)),
       holds_(copy.app.migration && plan::isGated(copy.app)) {}
 
-std::string Follower::step() const {
-    return textAt(seen_, "/status/copy/step");
-}
-
-Json Follower::condition(const std::string& type) const {
-    const auto* found = api::conditionOf(seen_, type);
-    return found == nullptr ? Json::object() : *found;
+api::Condition Follower::condition(const std::string& type) const {
+    const auto* found = api::findCondition(seen_.conditions, type);
+    return found == nullptr ? api::Condition() : *found;
 }
 
 base::Status Follower::refresh() {
@@ -57,17 +53,16 @@ base::Status Follower::refresh() {
     if ((*found)->meta().uid != app.uid) {
         return base::fail(app.name + " was deleted and created again meanwhile");
     }
-    seen_ = (*found)->json();
-    released_ = released_ || step() == plan::kReleased;
-    report_["masked"] = base::boolAt(seen_, "/status/copy/masked").value_or(false);
-    if (const auto* restored = base::at(seen_, "/status/database/restored")) {
-        report_["data"] = *restored;
+    seen_ = api::statusIn<api::AppStatus>((*found)->json());
+    released_ = released_ || isAt(CopyStep::Released);
+    report_["masked"] = seen_.copy->masked;
+    if (const auto& restored = seen_.database->restored) {
+        report_["data"] = api::toJson(*restored);
     }
     const auto ready = condition("Ready");
-    const auto reason = textAt(ready, "/reason");
-    if (std::exchange(said_, reason) != reason && textAt(ready, "/status") == "False" &&
-        reason != plan::kWaitingForData && condition("Stalled").empty()) {
-        std::cerr << base::oneLine(textAt(ready, "/message")) << "\n";
+    if (std::exchange(said_, ready.reason) != ready.reason && ready.status == api::kFalse &&
+        ready.reason != api::word(CopyStep::WaitingForData) && condition("Stalled").type.empty()) {
+        std::cerr << base::oneLine(ready.message) << "\n";
     }
     return {};
 }
@@ -86,16 +81,17 @@ base::Status Follower::await(const std::function<bool()>& done, bool hasDeadline
             return {};
         }
         const auto stalled = condition("Stalled");
-        if (stalled.empty() || textAt(stalled, "/reason") == "ProgressDeadlineExceeded") {
+        if (stalled.type.empty() || stalled.reason == "ProgressDeadlineExceeded") {
             lastWell = steady_clock::now();
         } else if (steady_clock::now() - lastWell > kStalledFor) {
-            return base::fail(textAt(stalled, "/message"));
+            return base::fail(stalled.message);
         }
     } while (steady_clock::now() < until && sleepUnlessInterrupted(kCopyPoll));
-    return base::fail(
-        std::string("the copy did not get further within ") +
-        (until == deadline_ ? "--timeout: " : "`progressDeadlineSeconds`: ") +
-        textAt(condition("Ready"), "/message", "it has no status; see kubectl scalableapp check"));
+    const auto ready = condition("Ready");
+    return base::fail(std::format(
+        "the copy did not get further within {}: {}",
+        until == deadline_ ? "--timeout" : "`progressDeadlineSeconds`",
+        ready.type.empty() ? "it has no status; see kubectl scalableapp check" : ready.message));
 }
 
 base::Status Follower::annotateClaims(const Json& annotations) {
@@ -153,7 +149,7 @@ base::Status Follower::load(const Target& source, SourceJob& job) {
     if (!pod) {
         return base::fail(pod.error().message);
     }
-    if (auto waits = await([&] { return step() == plan::kWaitingForData; }, true); !waits) {
+    if (auto waits = await([&] { return isAt(CopyStep::WaitingForData); }, true); !waits) {
         return waits;
     }
     const auto target = primary();
@@ -173,7 +169,7 @@ base::Status Follower::load(const Target& source, SourceJob& job) {
     loaded->erase("leftOut");
     report_["data"] = *loaded;
     // Another load has finished in the meantime, and may already have advanced the copy's step.
-    if (loaded->contains("loadedBefore") && refresh() && step() != plan::kWaitingForData) {
+    if (loaded->contains("loadedBefore") && refresh() && !isAt(CopyStep::WaitingForData)) {
         return {};
     }
     Json marks{{plan::kCopyAnnotation, plan::kCopyLoaded}};
@@ -185,7 +181,8 @@ base::Status Follower::load(const Target& source, SourceJob& job) {
 
 std::optional<Json> Follower::podOfJob(const std::string& job) const {
     const auto pods =
-        podsOf(copy_.client, {copy_.app.namespace_, copy_.app.name}, "job-name=" + job).valueOr({});
+        podsOf(copy_.client, {copy_.app.namespace_, copy_.app.name}, "job-name=" + job)
+            .value_or({});
     const auto newest = std::ranges::max_element(
         pods, {}, [](const Json& pod) { return textAt(pod, "/metadata/creationTimestamp"); });
     return newest == pods.end() ? std::nullopt : std::make_optional<Json>(*newest);
@@ -202,7 +199,7 @@ void Follower::showLog(const std::string& job) const {
                                 "/log?tailLines=21&limitBytes=8192&container=" +
                                 textAt(api::mainContainer(*pod), "/name"),
                             {});
-    for (const auto& line : plan::logExcerptOfPod(*pod, log.valueOr(""))) {
+    for (const auto& line : plan::logExcerptOfPod(*pod, log.value_or(""))) {
         std::cerr << "  | " << line << "\n";
     }
 }
@@ -210,7 +207,7 @@ void Follower::showLog(const std::string& job) const {
 void Follower::reportMask() {
     const auto where = primary();
     const auto counted = where ? maskedRows(*where) : base::fail(where.error().message);
-    Json mask = counted.valueOr(Json::object());
+    Json mask = counted.value_or(Json::object());
     if (!counted) {
         mask["warnings"].push_back("the rows that the mask changed were not counted: " +
                                    counted.error().message);
@@ -222,12 +219,12 @@ void Follower::reportMask() {
 }
 
 void Follower::reportIsolation() {
-    if (const auto verdict = base::stringAt(seen_, "/status/copy/isolation")) {
-        report_["isolation"] = *verdict;
+    if (const auto verdict = seen_.copy->isolation) {
+        report_["isolation"] = api::word(*verdict);
     }
-    for (const auto& warning : base::arrayAt(seen_, "/status/warnings")) {
-        if (base::viewAt(warning, "/tier") == plan::kCopyTier) {
-            std::cerr << "warning: " << base::oneLine(textAt(warning, "/message")) << "\n";
+    for (const auto& warning : seen_.warnings) {
+        if (warning.tier == plan::kCopyTier) {
+            std::cerr << "warning: " << base::oneLine(warning.message) << "\n";
         }
     }
 }
@@ -244,8 +241,8 @@ base::Status Follower::migrate() {
     if (auto lifted = liftHold(); !lifted) {
         return lifted;
     }
-    auto done = await([&] { return textAt(condition("Migrated"), "/status") == "True"; }, false);
-    const auto job = textAt(seen_, "/status/migration/job");
+    auto done = await([&] { return isTrue(seen_, "Migrated"); }, false);
+    const auto& job = seen_.migration->job;
     const auto pod = podOfJob(job).value_or(Json::object());
     if (const auto end = api::mainContainerStatus(pod).exit;
         end && end->startedAt && end->finishedAt) {
@@ -270,15 +267,15 @@ base::Status Follower::migrate() {
 }
 
 base::Status Follower::finish() {
-    auto done = await(
-        [&] { return released_ || step() == plan::kReleasing || step() == plan::kMaskFailed; },
-        false);
-    if (done && step() == plan::kMaskFailed) {
-        const auto job = textAt(seen_, "/status/copy/job");
+    auto done =
+        await([&] { return released_ || isAt(CopyStep::Releasing) || isAt(CopyStep::MaskFailed); },
+              false);
+    if (done && isAt(CopyStep::MaskFailed)) {
+        const auto& job = seen_.copy->job;
         const auto end = api::mainContainerStatus(podOfJob(job).value_or(Json::object())).exit;
         showLog(job);
         if (!end || end->code == 0) {
-            return base::fail("the mask has failed: " + textAt(condition("CopyReady"), "/message"));
+            return base::fail("the mask has failed: " + condition("CopyReady").message);
         }
         return base::fail("the mask has failed with exit code " + std::to_string(end->code) +
                           ", and no other pod got the data: correct the command, which runs in " +
@@ -290,8 +287,7 @@ base::Status Follower::finish() {
     if (done && copy_.app.migration) {
         done = migrate();
     }
-    return done ? await([&] { return textAt(condition("Ready"), "/status") == "True"; }, true)
-                : done;
+    return done ? await([&] { return isTrue(seen_, "Ready"); }, true) : done;
 }
 
 }  // namespace cli::copying

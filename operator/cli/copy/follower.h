@@ -33,8 +33,9 @@ class Follower {
     // Waits until `done` returns true. With `hasDeadline`, the limit is `progressDeadlineSeconds`.
     base::Status await(const std::function<bool()>& done, bool hasDeadline);
     base::Status refresh();
-    std::string step() const;
-    base::Json condition(const std::string& type) const;
+    bool isAt(api::CopyStep step) const { return seen_.copy->step == step; }
+    // Returns a condition without a type if the copy has none of this type.
+    api::Condition condition(const std::string& type) const;
     // Annotates the database's PVCs. Fails if there is none, or if one cannot be changed.
     base::Status annotateClaims(const base::Json& annotations);
     void renewHold();
@@ -48,7 +49,7 @@ class Follower {
     const Target& copy_;
     base::Json& report_;
     base::SteadyTime deadline_;
-    base::Json seen_ = base::Json::object();  // the copy, as it was last read
+    api::AppStatus seen_;  // the copy's status, as it was last read
     std::string said_;
     bool holds_;  // keeps the operator from starting the migration
     base::SteadyTime nextHold_;

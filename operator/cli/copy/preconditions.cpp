@@ -1,8 +1,10 @@
 #include "cli/copy/preconditions.h"
 
+#include <format>
 #include <thread>
 
 #include "api/labels.h"
+#include "cli/common/lookup.h"
 #include "cli/common/target.h"
 #include "reconcile/resources.h"
 
@@ -31,9 +33,9 @@ base::Status checkExist(kube::Client& client, const kube::ResourceType& type,
     for (const auto& name : names) {
         const auto found = client.get(type, {space, name}, {});
         if (!found && found.error().is(kube::ErrorKind::NotFound)) {
-            std::string message = "the copy needs the " + type.kind + " \"" + name;
-            message += "\": create it in the namespace " + space;
-            return base::fail(message);
+            return base::fail(
+                std::format("the copy needs the {} \"{}\": create it in the namespace {}",
+                            type.kind, name, space));
         }
     }
     return {};
@@ -103,15 +105,7 @@ kube::ApiResult<std::vector<Json>> claimsOf(kube::Client& client, const kube::Ob
                                             const std::string& tier) {
     auto options = labelledAs(app);
     options.labelSelector += tier.empty() ? "" : "," + std::string(api::kTierLabel) + "=" + tier;
-    const auto list = client.list(claimType(), options, {});
-    if (!list) {
-        return base::failWith(list.error());
-    }
-    std::vector<Json> out;
-    for (const auto& claim : list->items) {
-        out.push_back(claim->json());
-    }
-    return out;
+    return listAsJson(client, claimType(), options);
 }
 
 base::Status checkNameIsFree(kube::Client& client, const kube::ObjectKey& copy) {

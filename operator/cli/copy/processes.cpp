@@ -5,6 +5,7 @@
 #include <regex>
 
 #include "api/selection.h"
+#include "base/text.h"
 #include "cli/common/addresses.h"
 #include "cli/common/generated_names.h"
 #include "plan/database/names.h"
@@ -109,12 +110,9 @@ class Separation {
     }
 
     void noteKeptVariables() {
-        std::string names;
-        for (const auto& name : kept_) {
-            names.append(names.empty() ? "" : ", ").append(name);
-        }
-        if (!names.empty()) {
-            out_.note("these variables have the source's values, which --env replaces: " + names);
+        if (!kept_.empty()) {
+            out_.note("these variables have the source's values, which --env replaces: " +
+                      base::join(kept_, ", "));
         }
     }
 

@@ -17,6 +17,10 @@ using std::chrono::steady_clock;
 constexpr std::chrono::milliseconds kProgramPoll{50};
 constexpr std::chrono::seconds kAnswerWithin{60};
 
+// The fixed start of the error of `copies.load` whose input ends early (patroni/copies/stream.py).
+// The bundle of 0.8 reports no other sign of that.
+constexpr std::string_view kStreamEnded = "the stream ended";
+
 }  // namespace
 
 Pipe::Pipe() {
@@ -97,11 +101,11 @@ base::Result<Json> streamData(const Container& from, const Container& to, const 
     auto loaded = load.answer();
     const auto dumped = dump.answer();
     if (loaded) {
-        loaded->update(dumped.valueOr(Json::object()));
+        loaded->update(dumped.value_or(Json::object()));
         return loaded;
     }
     // The side of the pipe that fails first makes the other side fail too.
-    const bool ofDump = !dumped && loaded.error().message.starts_with("the stream ended");
+    const bool ofDump = !dumped && loaded.error().message.starts_with(kStreamEnded);
     return base::fail(ofDump ? "the backup cannot be read: " + dumped.error().message
                              : "the data cannot be loaded: " + loaded.error().message);
 }

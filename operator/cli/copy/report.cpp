@@ -1,7 +1,6 @@
 #include "cli/copy/report.h"
 
-#include <iomanip>
-#include <sstream>
+#include <format>
 
 #include "base/text.h"
 #include "cli/common/table.h"
@@ -22,12 +21,8 @@ std::string listUnder(const char* title, const Json& items, const std::string& m
 
 std::string heldFor(const Json& lock) {
     const auto milliseconds = base::intAt(lock, "/milliseconds").value_or(0);
-    if (milliseconds < 1000) {
-        return std::to_string(milliseconds) + " ms";
-    }
-    std::ostringstream out;
-    out << std::fixed << std::setprecision(1) << static_cast<double>(milliseconds) / 1000 << " s";
-    return out.str();
+    return milliseconds < 1000 ? std::format("{} ms", milliseconds)
+                               : std::format("{:.1f} s", static_cast<double>(milliseconds) / 1000);
 }
 
 std::string tableOf(const Json& lock) {

@@ -121,7 +121,7 @@ base::Result<std::string> SourceJob::awaitPod() const {
         if (std::chrono::steady_clock::now() >= deadline_) {
             return base::fail("the backup was not restored within --timeout: raise it");
         }
-        for (const auto& pod : pods.valueOr({})) {
+        for (const auto& pod : pods.value_or({})) {
             if (api::isReadyPod(pod)) {
                 return textAt(pod, "/metadata/name");
             }

@@ -1,17 +1,15 @@
 #include "cli/database/backup_commands.h"
 
 #include <array>
-#include <cstdio>
+#include <format>
 #include <iostream>
 #include <set>
 
 #include "base/json.h"
-#include "base/lower_case.h"
 #include "base/text.h"
 #include "cli/common/table.h"
 #include "cli/common/target.h"
 #include "plan/backup/repository.h"
-#include "plan/database/sharding/clusters.h"
 
 namespace cli {
 namespace {
@@ -22,23 +20,18 @@ std::string lineAt(const Json& object, const char* pointer) {
     return base::oneLine(base::textAt(object, pointer));
 }
 
-std::string sizeAt(const Json& object, const char* pointer) {
+std::string sizeText(int64_t bytes) {
     constexpr std::array kUnits{"KiB", "MiB", "GiB", "TiB"};
-    double size = static_cast<double>(base::intAt(object, pointer).value_or(0)) / 1024;
+    double size = static_cast<double>(bytes) / 1024;
     size_t unit = 0;
     for (; size >= 1024 && unit + 1 < kUnits.size(); ++unit) {
         size /= 1024;
     }
-    std::array<char, 32> text{};
-    std::snprintf(text.data(), text.size(), "%.1f %s", size, kUnits.at(unit));
-    return text.data();
+    return std::format("{:.1f} {}", size, kUnits.at(unit));
 }
 
-// Returns the text at `pointer` in the status of the target's database cluster.
-std::string clusterStatusAt(const Target& target, const char* pointer) {
-    const auto& status = target.app.lastStatus;
-    const auto* own = target.cluster == 0 ? &status : plan::clusterStatus(status, target.cluster);
-    return own == nullptr ? "" : base::textAt(*own, pointer);
+std::string sizeAt(const Json& object, const char* pointer) {
+    return sizeText(base::intAt(object, pointer).value_or(0));
 }
 
 base::Result<Json> askBackupPod(const Target& target, const char* verb) {
@@ -46,19 +39,21 @@ base::Result<Json> askBackupPod(const Target& target, const char* verb) {
     if (!app.database || !app.database->backup) {
         return base::fail(app.name + " has no backups: add `backup: {}` to `spec.database`");
     }
-    const auto pod = clusterStatusAt(target, "/backup/pod");
+    const auto& pod = app.status.backupOf(target.cluster)->pod;
     if (pod.empty()) {
         return base::fail(app.name + " has no backup pod yet: see `kubectl scalableapp status " +
                           app.name + "`");
     }
-    return askBundle(target, pod, plan::kBackupContainer, "backup.request", {"127.0.0.1", verb});
+    return runPythonModuleInPod(target, pod, plan::kBackupContainer, "backup.request",
+                                {"127.0.0.1", verb});
 }
 
 // Sends a request to the bucket's pod. For `list`, a failure becomes a JSON `error`, so that the
 // database's backups are still listed.
 base::Result<Json> askBucketPod(const Target& target, const char* verb) {
-    auto answer = askBundle(target, plan::bucketPodName(target.app), plan::kBackupContainer,
-                            plan::kFilesRequestModule, {"127.0.0.1", verb});
+    auto answer =
+        runPythonModuleInPod(target, plan::bucketPodName(target.app), plan::kBackupContainer,
+                             plan::kFilesRequestModule, {"127.0.0.1", verb});
     if (!answer && std::string_view(verb) == "list") {
         return Json{{"error", answer.error().message}};
     }
@@ -71,8 +66,8 @@ int forEachCluster(const Globals& globals, const BackupFlags& flags, const char*
                    std::string (*text)(const Json&), std::string (*filesText)(const Json&)) {
     return withTarget(globals, flags.name, [&](const Target& target) {
         std::set<int64_t> numbers{0};
-        for (const auto& cluster : base::arrayAt(target.app.lastStatus, "/sharding/clusters")) {
-            numbers.insert(base::intAt(cluster, "/number").value_or(0));
+        for (const auto& cluster : target.app.status.sharding->clusters) {
+            numbers.insert(cluster.number);
         }
         Json all;
         for (const int64_t number : numbers) {
@@ -83,7 +78,7 @@ int forEachCluster(const Globals& globals, const BackupFlags& flags, const char*
                 return failWith(answer.error());
             }
             if (std::string_view(verb) == "list") {
-                (*answer)["location"] = clusterStatusAt(*cluster, "/backup/location");
+                (*answer)["location"] = target.app.status.backupOf(number)->location;
             }
             if (globals.output == "text") {
                 std::cout << (numbers.size() > 1 ? "Cluster " + std::to_string(number) + ": " : "")
@@ -189,7 +184,8 @@ std::string backupListText(const Json& list) {
                ": the archive lacks " + lineAt(gap, "/missing") + "\n";
     }
     out += rows.size() > 1 ? "\n" + alignedTable(rows) : "";
-    if (const auto others = otherRepositoriesText(list); !others.empty()) {
+    if (const auto others = otherRepositoriesText(api::fromJson<api::BackupStatus>(list));
+        !others.empty()) {
         out += "\n" + others +
                "`restore --repository UID` reads these. They may be in use in another cluster.\n";
     }
@@ -200,14 +196,14 @@ std::string backupListText(const Json& list) {
     return out;
 }
 
-std::string otherRepositoriesText(const Json& list) {
+std::string otherRepositoriesText(const api::BackupStatus& backup) {
     std::vector<std::vector<std::string>> rows{
         {"OTHER-REPOSITORY", "LAST-BACKUP", "DATABASE", "OF-DATABASE"}};
-    for (const auto& other : base::arrayAt(list, "/otherRepositories")) {
-        rows.push_back({lineAt(other, "/name"), lineAt(other, "/lastBackupAt"),
-                        other.contains("databaseBytes") ? sizeAt(other, "/databaseBytes")
-                                                        : "(another passphrase)",
-                        base::lowerCase(lineAt(other, "/database"))});
+    for (const auto& other : backup.otherRepositories) {
+        rows.push_back(
+            {base::oneLine(other.name), base::oneLine(other.lastBackupAt),
+             other.databaseBytes ? sizeText(*other.databaseBytes) : "(another passphrase)",
+             base::lowerCase(api::word(other.database))});
     }
     return rows.size() > 1 ? alignedTable(rows) : "";
 }

@@ -5,6 +5,7 @@
 
 #include <string>
 
+#include "api/status/backup.h"
 #include "base/json_fwd.h"
 #include "cli/common/command.h"
 
@@ -18,7 +19,7 @@ struct BackupFlags {
 };
 
 // Formats `otherRepositories` of a backup list or of `status.backup`. Empty if there are none.
-std::string otherRepositoriesText(const base::Json& list);
+std::string otherRepositoriesText(const api::BackupStatus& backup);
 
 int backupNowCommand(const Globals& globals, const BackupFlags& flags);
 int backupListCommand(const Globals& globals, const BackupFlags& flags);

@@ -1,6 +1,7 @@
 #include "cli/database/import_command.h"
 
 #include <chrono>
+#include <format>
 #include <iostream>
 #include <thread>
 
@@ -18,36 +19,23 @@ using base::textAt;
 
 constexpr std::chrono::milliseconds kPollEvery{250};
 
-// Returns the entry of `status.operations` for this request, or null until that operation has
-// ended.
-const Json* answerTo(const Json& app, const std::string& request) {
-    for (const auto& operation : base::arrayAt(app, "/status/operations")) {
-        const auto step = textAt(operation, "/step");
-        if (textAt(operation, "/parameters/request") == request &&
-            (step == plan::kSucceeded || step == plan::kFailed)) {
-            return &operation;
-        }
-    }
-    return nullptr;
-}
-
-int report(const Globals& globals, const std::string& name, const Json& operation) {
-    const auto message = textAt(operation, "/message");
-    if (textAt(operation, "/step") == plan::kFailed) {
-        return complain(message, kFailed);
+int report(const Globals& globals, const std::string& name, const api::OperationStatus& operation) {
+    if (operation.isAt(api::OperationStep::Failed)) {
+        return complain(operation.message, kFailed);
     }
     std::cout << (globals.output == "text"
-                      ? name + ": " + message + "\n"
-                      : render({{"name", name}, {"operation", operation}}, globals.output));
+                      ? std::format("{}: {}\n", name, operation.message)
+                      : render({{"name", name}, {"operation", api::toJson(operation)}},
+                               globals.output));
     return kOk;
 }
 
-int ask(const Globals& globals, const ImportFlags& flags, const std::string& kind) {
+int ask(const Globals& globals, const ImportFlags& flags, api::OperationKind kind) {
     return withApp(globals, flags.name, [&](const NamedApp& app) {
         if (auto why = whyNoImportRequest(app.json, kind); !why.empty()) {
             return complain(why, kFailed);
         }
-        const auto request = kind + " " + base::formatTime(base::systemClock().wall()) +
+        const auto request = api::word(kind) + " " + base::formatTime(base::systemClock().wall()) +
                              (flags.acceptLoss ? " accept-loss" : "");
         const kube::ObjectKey members{app.key.namespace_, app.key.name + "-pg"};
         const Json patch{{"metadata", {{"annotations", {{plan::kImportRequest, request}}}}}};
@@ -64,9 +52,11 @@ int ask(const Globals& globals, const ImportFlags& flags, const std::string& kin
             if (!now && !now.error().transient()) {
                 return complainOfApp(app.key, now.error());
             }
-            const Json object = now ? (*now)->json() : Json();
-            if (const auto* answer = answerTo(object, request)) {
-                return report(globals, flags.name, *answer);
+            const auto status = api::statusIn<api::AppStatus>(now ? (*now)->json() : Json());
+            for (const auto& operation : status.operations) {
+                if (operation.parameter("request") == request && !operation.running()) {
+                    return report(globals, flags.name, operation);
+                }
             }
         }
         return complain("no answer after " + std::to_string(flags.timeoutSeconds) +
@@ -78,20 +68,21 @@ int ask(const Globals& globals, const ImportFlags& flags, const std::string& kin
 
 }  // namespace
 
-std::string whyNoImportRequest(const Json& app, const std::string& kind) {
+std::string whyNoImportRequest(const Json& app, api::OperationKind kind) {
     const auto name = textAt(app, "/metadata/name");
-    const auto step = textAt(app, "/status/database/import/step");
+    const auto database = api::statusIn<api::AppStatus>(app).database;
+    const auto step = database->import->step;
     if (base::at(app, "/spec/database/import") == nullptr) {
         return name + " has no `database.import`";
     }
     if (textAt(app, "/spec/management") == "Observe") {
         return name + " is paused: `kubectl scalableapp resume " + name + "` first";
     }
-    if (step == "Done" || step == "Cancelled") {
-        return "the import of " + name + " has already ended: " + step;
+    if (step == api::ImportStep::Done || step == api::ImportStep::Cancelled) {
+        return "the import of " + name + " has already ended: " + api::word(step);
     }
-    if (textAt(app, "/status/database/primary").empty() ||
-        (kind == plan::kCutover && step != "Following")) {
+    if (database->primary.empty() ||
+        (kind == api::OperationKind::Cutover && step != api::ImportStep::Following)) {
         return "the import of " + name + " is not that far: see `kubectl scalableapp status " +
                name + "`";
     }
@@ -99,11 +90,11 @@ std::string whyNoImportRequest(const Json& app, const std::string& kind) {
 }
 
 int cutoverCommand(const Globals& globals, const ImportFlags& flags) {
-    return ask(globals, flags, plan::kCutover);
+    return ask(globals, flags, api::OperationKind::Cutover);
 }
 
 int cancelImportCommand(const Globals& globals, const ImportFlags& flags) {
-    return ask(globals, flags, plan::kCancelImport);
+    return ask(globals, flags, api::OperationKind::CancelImport);
 }
 
 }  // namespace cli

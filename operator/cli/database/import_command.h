@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <string>
 
+#include "api/status/sets.h"
 #include "base/json_fwd.h"
 #include "cli/common/command.h"
 
@@ -17,7 +18,7 @@ struct ImportFlags {
 };
 
 // Returns why the application cannot accept a request of this kind now. Empty if it can.
-std::string whyNoImportRequest(const base::Json& app, const std::string& kind);
+std::string whyNoImportRequest(const base::Json& app, api::OperationKind kind);
 
 int cutoverCommand(const Globals& globals, const ImportFlags& flags);
 int cancelImportCommand(const Globals& globals, const ImportFlags& flags);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <format>
 #include <iostream>
 #include <regex>
 #include <sstream>
@@ -40,14 +41,14 @@ std::string asRfc3339(const std::string& time) {
            (parts[4].matched ? parts.str(4) : ":00");
 }
 
-// Returns the earlier database in `backup.databases` that `time` belongs to, or null for the newest
-// database. `status` is the application's status or an item of `status.sharding.clusters`.
-const Json* earlierDatabaseAt(const Json& status, const std::string& time) {
-    const auto& databases = base::arrayAt(status, "/backup/databases");
+// Returns the earlier database that `time` belongs to, or null for the newest database.
+const api::BackedUpDatabase* earlierDatabaseAt(const api::BackupStatus& backup,
+                                               const std::string& time) {
+    const auto& databases = backup.databases;
     base::WallTime target;
     base::WallTime next;
     for (size_t i = 0; i + 1 < databases.size() && base::parseTime(time, target); ++i) {
-        if (base::parseTime(textAt(databases[i + 1], "/earliest"), next) && target < next) {
+        if (base::parseTime(databases[i + 1].earliest, next) && target < next) {
             return &databases[i];
         }
     }
@@ -55,14 +56,11 @@ const Json* earlierDatabaseAt(const Json& status, const std::string& time) {
 }
 
 // Returns the PostgreSQL major version at `time`, if it differs from the current version.
-std::optional<int64_t> earlierMajorAt(const Json& status, const std::string& time) {
-    const auto* database = earlierDatabaseAt(status, time);
-    if (database == nullptr) {
-        return std::nullopt;
-    }
-    const auto& newest = base::arrayAt(status, "/backup/databases").back();
-    const auto major = base::intAt(*database, "/majorVersion");
-    return major == base::intAt(newest, "/majorVersion") ? std::nullopt : major;
+std::optional<int64_t> earlierMajorAt(const api::BackupStatus& backup, const std::string& time) {
+    const auto* database = earlierDatabaseAt(backup, time);
+    return database == nullptr || database->majorVersion == backup.databases.back().majorVersion
+               ? std::nullopt
+               : database->majorVersion;
 }
 
 // Returns `image` with another major version and the same variant, such as -alpine. Returns an
@@ -75,21 +73,15 @@ std::string imageOfMajor(const std::string& image, int64_t major) {
                : "";
 }
 
-bool warnsOf(const api::ScalableApp& app, std::string_view reason) {
-    return std::ranges::any_of(
-        base::arrayAt(app.lastStatus, "/warnings"),
-        [&](const Json& warning) { return base::viewAt(warning, "/reason") == reason; });
-}
-
 // Limits `time` to the end of a replaced database's archive. Users tend to give the time when they
 // deleted the database, which is after that end.
 std::string targetTimeFor(const api::ScalableApp& app, const std::string& time) {
-    const auto* database = earlierDatabaseAt(app.lastStatus, time);
+    const auto* database = earlierDatabaseAt(*app.status.backup, time);
     base::WallTime target;
     base::WallTime latest;
-    return database != nullptr && database->contains("replaced") && base::parseTime(time, target) &&
-                   base::parseTime(textAt(*database, "/latest"), latest) && target > latest
-               ? textAt(*database, "/latest")
+    return database != nullptr && database->replaced && base::parseTime(time, target) &&
+                   base::parseTime(database->latest, latest) && target > latest
+               ? database->latest
                : time;
 }
 
@@ -99,30 +91,30 @@ std::string notesFor(const api::ScalableApp& app, const std::string& time) {
         out += "# The backups of the earlier database end at " + target +
                ", so this restores that moment.\n";
     }
-    if (const auto major = earlierMajorAt(app.lastStatus, time)) {
+    if (const auto major = earlierMajorAt(*app.status.backup, time)) {
         out += "# That moment is of PostgreSQL " + std::to_string(*major) +
                ": check that `database.image` has this version.\n";
     }
-    for (const auto& database : base::arrayAt(app.lastStatus, "/backup/databases")) {
-        if (time.empty() && database.contains("replaced")) {
-            out +=
+    for (const auto& database : app.status.backup->databases) {
+        if (time.empty() && database.replaced) {
+            out += std::format(
                 "# This restores the present database. For the earlier one of this name, use "
-                "--time " +
-                textAt(database, "/latest") + "\n";
+                "--time {}\n",
+                database.latest);
         }
     }
     return out;
 }
 
 // Returns the end of an error message if `target` is in a gap of the WAL archive. Otherwise empty.
-std::string gapAt(const Json& status, base::WallTime target) {
+std::string gapAt(const api::BackupStatus& backup, base::WallTime target) {
     base::WallTime bound;
-    for (const auto& gap : base::arrayAt(status, "/backup/gaps")) {
-        if (base::parseTime(textAt(gap, "/from"), bound) && target > bound &&
-            (!base::parseTime(textAt(gap, "/to"), bound) || target < bound)) {
-            return " is in a gap of the WAL archive, which lacks " + textAt(gap, "/missing") +
-                   ": use " + textAt(gap, "/from") + " or earlier" +
-                   (gap.contains("to") ? ", or " + textAt(gap, "/to") + " or later" : "");
+    for (const auto& gap : backup.gaps) {
+        if (base::parseTime(gap.from, bound) && target > bound &&
+            (!base::parseTime(gap.to, bound) || target < bound)) {
+            return std::format(
+                " is in a gap of the WAL archive, which lacks {}: use {} or earlier{}", gap.missing,
+                gap.from, gap.to.empty() ? "" : ", or " + gap.to + " or later");
         }
     }
     return "";
@@ -142,28 +134,25 @@ std::string timeProblem(const api::ScalableApp& app, const std::string& time, bo
         return "";
     }
     base::WallTime bound;
-    const auto earliest = textAt(app.lastStatus, "/backup/earliest");
+    const auto& earliest = app.status.backup->earliest;
     if (base::parseTime(earliest, bound) && target < bound) {
         return "--time " + time + " is before the first backup: use " + earliest + " or later";
     }
-    if (const auto* database = earlierDatabaseAt(app.lastStatus, time);
-        database != nullptr && base::parseTime(textAt(*database, "/latest"), bound) &&
-        target > bound) {
+    if (const auto* database = earlierDatabaseAt(*app.status.backup, time);
+        database != nullptr && base::parseTime(database->latest, bound) && target > bound) {
         return "--time " + time + " is between the backups of two databases: use " +
-               textAt(*database, "/latest") + " or earlier for the first";
+               database->latest + " or earlier for the first";
     }
-    for (const auto& cluster : base::arrayAt(app.lastStatus, "/sharding/clusters")) {
-        const auto major = earlierMajorAt(cluster, time);
-        if (major && major != earlierMajorAt(app.lastStatus, time)) {
-            return "--time " + time + " is in the middle of a major upgrade, when " +
-                   textAt(cluster, "/name") +
-                   " had another version than cluster 0: use a time before or after the whole "
-                   "upgrade";
+    auto gap = gapAt(*app.status.backup, target);
+    for (const auto& cluster : app.status.sharding->clusters) {
+        const auto major = earlierMajorAt(*cluster.backup, time);
+        if (major && major != earlierMajorAt(*app.status.backup, time)) {
+            return std::format(
+                "--time {} is in the middle of a major upgrade, when {} had another version than "
+                "cluster 0: use a time before or after the whole upgrade",
+                time, cluster.name);
         }
-    }
-    auto gap = gapAt(app.lastStatus, target);
-    for (const auto& cluster : base::arrayAt(app.lastStatus, "/sharding/clusters")) {
-        gap = gap.empty() ? gapAt(cluster, target) : gap;
+        gap = gap.empty() ? gapAt(*cluster.backup, target) : gap;
     }
     return gap.empty() ? "" : "--time " + time + gap;
 }
@@ -280,20 +269,15 @@ Json listOfCopies(const Globals& globals, const NamedApp* named, const api::Scal
     if (!kubectl) {
         return {};
     }
-    auto list = askBundle({.client = named->client, .app = app, .kubectl = *kubectl},
-                          plan::bucketPodName(app), plan::kBackupContainer,
-                          plan::kFilesRequestModule, {"127.0.0.1", "list", time});
+    auto list = runPythonModuleInPod({.client = named->client, .app = app, .kubectl = *kubectl},
+                                     plan::bucketPodName(app), plan::kBackupContainer,
+                                     plan::kFilesRequestModule, {"127.0.0.1", "list", time});
     return list ? *list : Json();
-}
-
-std::string otherRepositoriesOf(const api::ScalableApp& app) {
-    const auto* backup = base::at(app.lastStatus, "/backup");
-    return backup == nullptr ? "" : otherRepositoriesText(*backup);
 }
 
 std::string repositoriesNote(const api::ScalableApp& app, const std::string& chosen) {
     std::string table;
-    std::istringstream lines(otherRepositoriesOf(app));
+    std::istringstream lines(otherRepositoriesText(*app.status.backup));
     for (std::string line; std::getline(lines, line);) {
         table += "#   " + line + "\n";
     }
@@ -399,7 +383,7 @@ int print(const Globals& globals, const Json& object, const api::ScalableApp& pr
                      "PVCs have grown: "
                   << claims.error().str() << '\n';
     }
-    const auto sizes = fitVolumes(app, claims.valueOr({}), *manifest);
+    const auto sizes = fitVolumes(app, claims.value_or({}), *manifest);
     const auto release = releaseForRestore(isOwn ? named : nullptr, object, *manifest, flags.swap);
     if (flags.swap) {
         return printSwap(globals, named, release, *manifest);
@@ -450,7 +434,7 @@ int printFromFile(const Globals& globals, const RestoreFlags& flags) {
 }  // namespace
 
 void keepImageOfData(const api::ScalableApp& app, Json& database) {
-    const auto kept = textAt(app.lastStatus, "/database/keptImage");
+    const auto& kept = app.status.database->keptImage;
     if (!kept.empty() && !database.contains("image")) {
         database["image"] = kept;
     }
@@ -466,29 +450,28 @@ base::Result<api::ScalableApp> withChosenRepository(api::ScalableApp app, const 
         }
         return app;
     }
-    const auto table = otherRepositoriesOf(app);
+    const auto& backup = *app.status.backup;
+    const auto table = otherRepositoriesText(backup);
     const auto choices = ": set --repository to " + app.uid + " for the present database, or to " +
                          (table.empty() ? "one that `backup list` shows"
                                         : "one of these:\n" + table.substr(0, table.size() - 1));
-    const auto has = [&](const char* field) { return base::at(app.lastStatus, field) != nullptr; };
-    if (uid.empty() && has("/backup/decisionNeeded")) {
+    if (uid.empty() && backup.decisionNeeded) {
         return base::fail(app.name + " started empty beside earlier backups" + choices);
     }
     // The backup pod searches for earlier backups only just before it takes its first backup.
-    if (uid.empty() && has("/backup/location") && !has("/backup/last")) {
+    if (uid.empty() && !backup.location.empty() && !backup.last) {
         return base::fail(app.name + " reports no backup of its own yet" + choices);
     }
     if (uid.empty() || uid == app.uid) {
         return app;
     }
-    const auto& others = base::arrayAt(app.lastStatus, "/backup/otherRepositories");
+    const auto& others = backup.otherRepositories;
     if (!others.empty() && others.size() < kMostInStatus &&
-        std::ranges::none_of(others,
-                             [&](const Json& one) { return textAt(one, "/name") == uid; })) {
+        !std::ranges::contains(others, uid, &api::OtherRepository::name)) {
         return base::fail("the status lists no repository " + uid + choices);
     }
     app.uid = uid;
-    app.remember(Json::object());  // the status's times and gaps belong to another repository
+    app.status = api::AppStatus();  // the status's times and gaps belong to another repository
     return app;
 }
 
@@ -523,12 +506,13 @@ base::Result<Json> restoreManifest(const Json& object, const api::ScalableApp& a
     }
     // An earlier default image is usually not pinned: the operator chooses it by the backup's
     // version, and a pinned image would get no patch updates.
-    if (const auto kept = textAt(app.lastStatus, "/database/keptImage");
+    if (const auto& kept = app.status.database->keptImage;
         !std::ranges::contains(api::kEarlierPostgresImages, kept.substr(kept.rfind('/') + 1)) ||
-        warnsOf(app, "DefaultImageNotApplied")) {
+        std::ranges::contains(app.status.warnings, "DefaultImageNotApplied",
+                              &api::WarningStatus::reason)) {
         keepImageOfData(app, spec["database"]);
     }
-    if (const auto major = earlierMajorAt(app.lastStatus, time)) {
+    if (const auto major = earlierMajorAt(*app.status.backup, time)) {
         const auto present = textAt(spec, "/database/image", app.database->image);
         if (auto image = imageOfMajor(present, *major); !image.empty()) {
             spec["database"]["image"] = image;

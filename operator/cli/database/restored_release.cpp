@@ -1,46 +1,42 @@
 #include "cli/database/restored_release.h"
 
 #include <algorithm>
+#include <format>
 #include <utility>
 
-#include "api/release_entry.h"
 #include "api/scalable_app.h"
 #include "base/result.h"
+#include "base/text.h"
 #include "cli/release/settings_rollback.h"
 #include "plan/release/migrated.h"
 
 namespace cli {
 namespace {
 
+using api::ReleaseEntry;
 using base::Json;
 using base::textAt;
 
-std::optional<base::WallTime> timeInField(const Json& object, const char* pointer) {
+std::optional<base::WallTime> parsedTime(const std::string& text) {
     base::WallTime out;
-    return base::parseTime(textAt(object, pointer), out) ? std::optional(out) : std::nullopt;
+    return base::parseTime(text, out) ? std::optional(out) : std::nullopt;
 }
 
 struct HistoryAtMoment {
-    const Json* served = nullptr;    // the last release that was completely rolled out
-    const Json* migrated = nullptr;  // the last release whose migration may have begun
+    const ReleaseEntry* served = nullptr;    // the last release that was completely rolled out
+    const ReleaseEntry* migrated = nullptr;  // the last release whose migration may have begun
 };
 
-HistoryAtMoment historyAtMoment(const Json& app, base::WallTime moment) {
-    const auto& history = base::arrayAt(app, "/status/web/releases");
+HistoryAtMoment historyAtMoment(const std::vector<ReleaseEntry>& history, base::WallTime moment) {
     HistoryAtMoment out;
-    for (size_t i = 0; i < history.size(); ++i) {
+    for (size_t i = 0; i < history.size() && history[i].startedAt.value_or(moment) < moment; ++i) {
         const auto& entry = history[i];
-        const auto started = timeInField(entry, "/startedAt");
-        if (!started || *started >= moment) {
-            break;
-        }
         const auto* next = i + 1 < history.size() ? &history[i + 1] : nullptr;
-        if (base::WallTime served;
-            base::parseTime(api::releaseServedAt(entry, next), served) && served <= moment) {
+        if (const auto served = entry.firstServedAt(next); served && *served <= moment) {
             out.served = &entry;
         }
         // A rollback to an earlier release does not change the schema.
-        if (entry.contains("migration") && !entry.contains("returnsTo")) {
+        if (entry.migration && entry.returnsTo == 0) {
             out.migrated = &entry;
         }
     }
@@ -50,27 +46,23 @@ HistoryAtMoment historyAtMoment(const Json& app, base::WallTime moment) {
 // Whether the serving release's migration is the last one that may have run by that moment.
 bool hasLastMigration(const HistoryAtMoment& history,
                       const std::vector<plan::RecordedRelease>& records) {
-    const auto recordOf = [&](const Json& entry) {
-        return std::ranges::find(records, base::intAt(entry, "/number").value_or(0),
-                                 &plan::RecordedRelease::number);
-    };
     if (history.migrated == nullptr) {
         return true;
     }
-    const auto served = recordOf(*history.served);
-    const auto migrated = recordOf(*history.migrated);
+    const auto served =
+        std::ranges::find(records, history.served->number, &plan::RecordedRelease::number);
+    const auto migrated =
+        std::ranges::find(records, history.migrated->number, &plan::RecordedRelease::number);
     return served != records.end() && migrated != records.end() &&
            plan::haveSameMigration(served->settings, migrated->settings);
 }
 
-std::string releaseInWords(const Json& entry) {
-    return "release " + std::to_string(base::intAt(entry, "/number").value_or(0)) + " (" +
-           textAt(entry, "/image") + ")";
+std::string releaseInWords(const ReleaseEntry& entry) {
+    return std::format("release {} ({})", entry.number, entry.image);
 }
 
-base::Result<RestoredRelease> withSettingsOf(const Json& entry, Json app,
+base::Result<RestoredRelease> withSettingsOf(int64_t number, Json app,
                                              const std::vector<plan::RecordedRelease>& records) {
-    const int64_t number = base::intAt(entry, "/number").value_or(0);
     const auto record = std::ranges::find(records, number, &plan::RecordedRelease::number);
     const auto parsed = api::parseScalableApp(app, api::UnknownFields::Ignore);
     if (record == records.end() || !parsed) {
@@ -97,14 +89,15 @@ base::Result<RestoredRelease> withSettingsOf(const Json& entry, Json app,
 }
 
 void noteWorkersAndJobs(const std::string& remedy, RestoredRelease& out) {
-    std::string names;
+    std::vector<std::string> names;
     for (const std::string list : {"workers", "jobs"}) {
         for (const auto& program : base::arrayAt(out.object, "/spec/" + list)) {
-            names += (names.empty() ? "" : ", ") + list + "." + textAt(program, "/name");
+            names.push_back(list + "." + textAt(program, "/name"));
         }
     }
     if (!names.empty()) {
-        out.notes.push_back("These start on the restored data too: " + names + ". " + remedy);
+        out.notes.push_back(std::format("These start on the restored data too: {}. {}",
+                                        base::join(names, ", "), remedy));
     }
 }
 
@@ -125,27 +118,24 @@ RestoredRelease withUnknownRelease(const Json& app, const std::string& why) {
 
 std::optional<base::WallTime> restoredMoment(const Json& app, const std::string& targetTime,
                                              const Json& restored) {
+    const auto finished = api::statusIn<api::AppStatus>(restored).database->restored;
     // A finished restore may have used another target time than this command.
-    const auto time = base::at(restored, "/status/database/restored") == nullptr
-                          ? targetTime
-                          : textAt(restored, "/status/database/restored/targetTime");
-    if (!time.empty()) {
-        base::WallTime target;
-        return base::parseTime(time, target) ? std::optional(target) : std::nullopt;
+    if (const auto& time = finished ? finished->targetTime : targetTime; !time.empty()) {
+        return parsedTime(time);
     }
-    const auto latest = timeInField(app, "/status/backup/latest");
+    const auto status = api::statusIn<api::AppStatus>(app);
+    const auto latest = parsedTime(status.backup->latest);
     // The archive has grown since the restore began, so the restore's start limits the end time.
-    const auto began = timeInField(restored, "/metadata/creationTimestamp");
+    const auto began = parsedTime(textAt(restored, "/metadata/creationTimestamp"));
     const auto end = latest && began ? std::min(latest, began) : latest;
-    const auto lastCommit = timeInField(restored, "/status/database/restored/lastTransactionAt");
+    const auto lastCommit = parsedTime(finished->lastTransactionAt);
     if (!end || !lastCommit) {
         return end;
     }
     // The archive may have been behind: a migration that began after the last commit is not in it.
-    for (const auto& entry : base::arrayAt(app, "/status/web/releases")) {
-        const auto started = timeInField(entry, "/startedAt");
-        if (entry.contains("migration") && started && *started >= *lastCommit && *started < *end) {
-            return started;
+    for (const auto& entry : status.web->releases) {
+        if (entry.migration && entry.startedAt >= lastCommit && entry.startedAt < end) {
+            return entry.startedAt;
         }
     }
     // The status's `latest` may be five minutes old, so the last restored commit can be later.
@@ -154,13 +144,14 @@ std::optional<base::WallTime> restoredMoment(const Json& app, const std::string&
 
 RestoredRelease releaseAt(const Json& app, const std::vector<plan::RecordedRelease>& records,
                           std::optional<base::WallTime> moment) {
+    const auto web = api::statusIn<api::AppStatus>(app).web;
     const auto history =
-        moment && !records.empty() ? historyAtMoment(app, *moment) : HistoryAtMoment();
+        moment && !records.empty() ? historyAtMoment(web->releases, *moment) : HistoryAtMoment();
     if (!moment || history.served == nullptr) {
         return withUnknownRelease(app, "The release that served at that moment is not known.");
     }
     const auto served = "At " + base::formatTime(*moment) + ", " + releaseInWords(*history.served);
-    auto out = withSettingsOf(*history.served, app, records);
+    auto out = withSettingsOf(history.served->number, app, records);
     if (!out) {
         return withUnknownRelease(app, served + " served, but " + out.error().message + ".");
     }

@@ -22,10 +22,10 @@ int64_t largestOf(const std::vector<Json>& claims, const std::string& namePrefix
 
 // Returns the GiB that restoring the last backup needs, with the headroom that
 // operator/patroni/backup/recovery.py requires. Returns 0 if the data fits in `sizeGiB`.
-int64_t neededByBackups(const Json& status, int64_t sizeGiB) {
-    int64_t bytes = base::intAt(status, "/backup/last/databaseBytes").value_or(0);
-    for (const auto& cluster : base::arrayAt(status, "/sharding/clusters")) {
-        bytes = std::max(bytes, base::intAt(cluster, "/backup/last/databaseBytes").value_or(0));
+int64_t neededByBackups(const api::AppStatus& status, int64_t sizeGiB) {
+    int64_t bytes = status.backup->last->databaseBytes.value_or(0);
+    for (const auto& cluster : status.sharding->clusters) {
+        bytes = std::max(bytes, cluster.backup->last->databaseBytes.value_or(0));
     }
     const int64_t dataGiB = (bytes >> 30) + 1;
     return dataGiB > sizeGiB ? dataGiB + dataGiB / 2 : 0;
@@ -62,7 +62,7 @@ std::vector<std::string> fitVolumes(const api::ScalableApp& app, const std::vect
     const auto prefix = "data-" + app.name;
     const int64_t grown = std::max(database.storage.sizeGiB, largestOf(claims, prefix + "-pg-"));
     raiseSize(manifest, "database", database.storage.sizeGiB,
-              std::max(grown, neededByBackups(app.lastStatus, grown)), notes);
+              std::max(grown, neededByBackups(app.status, grown)), notes);
     if (database.backup && !database.backup->bucket) {
         raiseSize(manifest, "database.backup", database.backup->storage.sizeGiB,
                   largestOf(claims, prefix + "-backup-"), notes);

@@ -19,7 +19,7 @@ std::string whyNoShards(const api::ScalableApp& app) {
     if (!app.database || !app.database->sharding) {
         return app.name + " has no `database.sharding`";
     }
-    return plan::shardMapOf(app.lastStatus).empty()
+    return app.status.sharding->shards.empty()
                ? "the shards of " + app.name +
                      " have no names yet: see `kubectl scalableapp status " + app.name + "`"
                : "";
@@ -49,7 +49,8 @@ base::Result<base::Json> askMover(const Target& target, const Words& words) {
     if (!primary) {
         return base::fail(primary.error().message);
     }
-    return askBundle(target, primary->pod, plan::kPostgresContainer, "shards.request", words);
+    return runPythonModuleInPod(target, primary->pod, plan::kPostgresContainer, "shards.request",
+                                words);
 }
 
 int withMoversAnswer(const Globals& globals, const ShardsFlags& flags, const Words& words,
@@ -83,8 +84,7 @@ int printKey(const Globals& globals, const api::ScalableApp& app, const ShardsFl
     const auto place =
         shardOfKey(flags.key.value_or(""), flags.keyIsText ? KeyType::Text : KeyType::Guess,
                    app.database->sharding->logicalShards);
-    const auto map = plan::shardMapOf(app.lastStatus);
-    const auto& shard = map.at(static_cast<size_t>(place.shard));
+    const auto& shard = app.status.sharding->shards.at(static_cast<size_t>(place.shard));
     base::Json out{{"type", place.type}, {"shard", place.shard}};
     std::string where = "which no cluster has";
     if (shard.cluster) {
@@ -111,8 +111,11 @@ int shardsCommand(const Globals& globals, const ShardsFlags& flags) {
         if (flags.key) {
             return printKey(globals, *app, flags);
         }
-        load::correctShardRates(app->lastStatus);
-        base::Json out{{"name", app->name}, {"shards", app->lastStatus["sharding"]["shards"]}};
+        load::correctShardRates(app->status);
+        base::Json out{{"name", app->name}};
+        for (const auto& shard : app->status.sharding->shards) {
+            out["shards"].push_back(api::toJson(shard));
+        }
         if (auto hot = hotShard(*app); !hot.empty()) {
             out["hot"] = hot;
         }
@@ -141,7 +144,7 @@ int shardsCheckCommand(const Globals& globals, const ShardsFlags& flags) {
 
 int shardsSplitCommand(const Globals& globals, const ShardsFlags& flags) {
     return withTarget(globals, flags.name, [&](const Target& target) {
-        const auto* ready = api::findCondition(target.app.conditions, "Ready");
+        const auto* ready = api::findCondition(target.app.status.conditions, "Ready");
         if (whyNoShards(target.app).empty() &&
             (ready == nullptr || ready->status != api::kTrue ||
              ready->observedGeneration != target.app.generation)) {

@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <array>
 #include <cctype>
-#include <charconv>
+#include <format>
 
-#include "base/lower_case.h"
+#include "base/decimal.h"
 #include "base/text.h"
 #include "cli/common/table.h"
 #include "plan/database/sharding/map.h"
@@ -44,9 +44,8 @@ std::string numberOrDash(std::optional<int64_t> value, const char* unit = "") {
 }
 
 std::string moveOf(const api::ScalableApp& app, const plan::Shard& shard, int64_t target) {
-    if (base::textAt(app.lastStatus, "/sharding/move/name") == shard.name) {
-        return "to cluster " + numberOrDash(base::intAt(app.lastStatus, "/sharding/move/to")) +
-               ": " + base::textAt(app.lastStatus, "/sharding/move/step");
+    if (const auto& move = *app.status.sharding->move; move.name == shard.name) {
+        return std::format("to cluster {}: {}", move.to, api::word(move.step));
     }
     return shard.needsMoveTo(target) ? "to cluster " + std::to_string(target) : "";
 }
@@ -75,10 +74,8 @@ std::string cellOf(const base::Json& value) {
 }  // namespace
 
 KeyPlace shardOfKey(const std::string& key, KeyType type, int64_t shards) {
-    int64_t number = 0;
-    const auto [end, error] = std::from_chars(key.data(), key.data() + key.size(), number);
-    if (type == KeyType::Guess && error == std::errc() && end == key.data() + key.size()) {
-        return {.shard = (number % shards + shards) % shards, .type = "integer"};
+    if (const auto number = base::wholeNumber(key); type == KeyType::Guess && number) {
+        return {.shard = (*number % shards + shards) % shards, .type = "integer"};
     }
     if (type == KeyType::Guess && isUuid(key)) {
         return {.shard = hashOfText(base::lowerCase(key)) % shards, .type = "uuid"};
@@ -87,7 +84,7 @@ KeyPlace shardOfKey(const std::string& key, KeyType type, int64_t shards) {
 }
 
 std::string hotShard(const api::ScalableApp& app) {
-    auto map = plan::shardMapOf(app.lastStatus);
+    auto map = app.status.sharding->shards;
     std::erase_if(map, [](const plan::Shard& one) {
         return !plan::isShard(one.name) || !one.transactionsPerSecond;
     });
@@ -121,14 +118,14 @@ std::optional<base::Json> isolatingPlacement(const api::Sharding& sharding,
             return std::nullopt;
         }
     }
-    out.push_back({{"shard", std::stoll(hot.substr(hot.find('_') + 1))},
+    out.push_back({{"shard", base::leadingNumber(hot.substr(hot.find('_') + 1)).value_or(0)},
                    {"cluster", sharding.clusters},
                    {"dedicated", true}});
     return out;
 }
 
 std::string shardsText(const api::ScalableApp& app) {
-    const auto map = plan::shardMapOf(app.lastStatus);
+    const auto& map = app.status.sharding->shards;
     auto targets = plan::targetsOf(*app.database, map);
     std::vector<std::vector<std::string>> rows{
         {"SHARD", "CLUSTER", "SIZE", "TRANSACTIONS/S", "MOVES", "NEXT MOVE"}};
@@ -138,8 +135,8 @@ std::string shardsText(const api::ScalableApp& app) {
                         plan::isShard(one.name) ? std::to_string(one.moves) : "-",
                         moveOf(app, one, targets[one.name])});
     }
-    std::string out = app.name + ": " + base::textAt(app.lastStatus, "/sharding/summary") + "\n";
-    if (const auto* placed = api::findCondition(app.conditions, plan::kPlacedCondition)) {
+    std::string out = std::format("{}: {}\n", app.name, app.status.sharding->summary);
+    if (const auto* placed = api::findCondition(app.status.conditions, plan::kPlacedCondition)) {
         out += placed->reason + ": " + base::oneLine(placed->message) + "\n";
     }
     out += "Pools: " + plan::poolsText(plan::shardPools(*app.database, map)) + "\n";
@@ -149,7 +146,7 @@ std::string shardsText(const api::ScalableApp& app) {
 }
 
 std::vector<Change> shardMoves(const api::ScalableApp& app) {
-    const auto map = plan::shardMapOf(app.lastStatus);
+    const auto& map = app.status.sharding->shards;
     auto targets = plan::targetsOf(*app.database, map);
     std::vector<Change> out;
     int64_t totalMiB = 0;
@@ -179,8 +176,7 @@ std::vector<Change> shardMoves(const api::ScalableApp& app) {
 }
 
 std::string driverCaution(const api::ScalableApp& app) {
-    if (base::boolAt(app.lastStatus, "/pooler/bound") == true &&
-        base::textAt(app.lastStatus, "/pooler/mode") == api::kTransactionMode) {
+    if (app.status.pooler->bound == true && app.status.pooler->mode == api::PoolMode::Transaction) {
         return "";
     }
     return std::string("Shards are reached through a pooler, where ") + plan::kDriverSettings +

@@ -1,10 +1,10 @@
 #include "cli/database/swap_check.h"
 
-#include <algorithm>
 #include <memory>
 
 #include "cli/common/dry_run.h"
 #include "cli/database/restored_volumes.h"
+#include "cli/status/causes.h"
 #include "plan/database/names.h"
 #include "reconcile/resources.h"
 
@@ -16,17 +16,12 @@ using base::textAt;
 
 constexpr const char* kMoment = "/spec/database/restore/targetTime";
 
-bool isRestoreOf(const Json& live, const Json& manifest, bool keepsName) {
+bool isRestoreOf(const Json& live, const api::AppStatus& status, const Json& manifest,
+                 bool keepsName) {
     const bool restores = base::at(live, "/spec/database/restore") != nullptr;
     return keepsName ? restores && textAt(live, kMoment) == textAt(manifest, kMoment)
-                     : restores || (base::at(live, "/status/database/restored") != nullptr &&
+                     : restores || (status.database->restored &&
                                     base::at(live, "/spec/database") != nullptr);
-}
-
-bool databaseIsReady(const Json& live) {
-    return std::ranges::any_of(base::arrayAt(live, "/status/conditions"), [](const Json& one) {
-        return textAt(one, "/type") == plan::kDatabaseCondition && textAt(one, "/status") == "True";
-    });
 }
 
 }  // namespace
@@ -41,7 +36,8 @@ base::Result<std::vector<std::string>> checkSwap(const Session& session, Json& m
                            found.error().message};
     }
     const auto live = found ? (*found)->json() : Json::object();
-    if (!isRestoreOf(live, manifest, keepsName)) {
+    const auto status = api::statusIn<api::AppStatus>(live);
+    if (!isRestoreOf(live, status, manifest, keepsName)) {
         if (keepsName) {
             return std::vector<std::string>();
         }
@@ -52,13 +48,12 @@ base::Result<std::vector<std::string>> checkSwap(const Session& session, Json& m
     // Until the restore finishes, the release is chosen for this command's time, so the times must
     // match.
     if (const auto moment = textAt(live, kMoment);
-        base::at(live, "/status/database/restored") == nullptr &&
-        moment != textAt(manifest, kMoment)) {
+        !status.database->restored && moment != textAt(manifest, kMoment)) {
         return base::fail(key.name + " is being restored to another moment: wait for it, or " +
                           (moment.empty() ? "leave out --time" : "use --time " + moment));
     }
     auto notes = keepRestoredData(live, manifest);
-    if (!databaseIsReady(live)) {
+    if (!isTrue(status, plan::kDatabaseCondition)) {
         notes.push_back("The database of " + key.name +
                         " is not ready. Wait for it, before you stop the original.");
     }

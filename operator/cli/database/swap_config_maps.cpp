@@ -137,7 +137,7 @@ base::Result<std::vector<std::string>> checkConfigMaps(kube::Client* client,
     };
     std::map<std::string, std::string> replaced;
     std::string findings;
-    std::string copies;
+    std::vector<std::string> copies;
     for (const auto& [name, keys] : usedKeysByConfigMap(manifest["spec"])) {
         if (client == nullptr) {
             noteUnread(name, "no cluster is configured");
@@ -160,13 +160,16 @@ base::Result<std::vector<std::string>> checkConfigMaps(kube::Client* client,
                                         nameOfCopy, name));
         }
         findings += found;
-        copies += found.empty() ? "" : (copies.empty() ? "" : ", ") + nameOfCopy;
+        if (!found.empty()) {
+            copies.push_back(nameOfCopy);
+        }
     }
     if (!findings.empty()) {
-        return base::fail("these lines would lead the restored application to the servers of " +
-                          original.name + ":" + findings + "\n" + original.name +
-                          " still uses its ConfigMaps, so correct the lines in copies named " +
-                          copies + ", and run this command again");
+        return base::fail(std::format(
+            "these lines would lead the restored application to the servers of {0}:{1}\n"
+            "{0} still uses its ConfigMaps, so correct the lines in copies named {2}, and run this "
+            "command again",
+            original.name, findings, base::join(copies, ", ")));
     }
     visitConfigMapReferences(manifest["spec"], "", [&](Json& reference) {
         if (const auto copy = replaced.find(textAt(reference, "/name")); copy != replaced.end()) {

@@ -2,14 +2,15 @@
 
 #include <algorithm>
 #include <chrono>
+#include <format>
 #include <iostream>
 #include <thread>
 #include <utility>
 
 #include "api/labels.h"
 #include "base/json.h"
+#include "base/text.h"
 #include "cli/common/lookup.h"
-#include "plan/database/sharding/clusters.h"
 
 namespace cli {
 namespace {
@@ -31,50 +32,36 @@ int say(const Globals& globals, const std::string& app, const std::string& prima
     return kOk;
 }
 
-// Empty when the pod is a standby that follows, or when the status lists no members.
-std::string whyNot(const Json& app, const std::string& pod) {
-    const auto& members = base::arrayAt(app, "/status/database/members");
-    std::string standbys;
-    for (const auto& member : members) {
-        if (textAt(member, "/state") != "streaming") {
-            continue;
-        }
-        if (textAt(member, "/name") == pod) {
-            return "";
-        }
-        standbys += (standbys.empty() ? "" : " or ") + textAt(member, "/name");
-    }
-    return members.empty() ? ""
-                           : "--to " + pod + " is not a standby that follows the primary: " +
-                                 (standbys.empty() ? "wait until one does" : "name " + standbys);
-}
-
-// The application as if that cluster were its database.
-Json seenFrom(int64_t cluster, Json app) {
-    const auto* item = cluster == 0 ? nullptr : plan::clusterStatus(app["status"], cluster);
-    if (item != nullptr) {
-        const Json database = item->value("database", Json::object());
-        app["status"]["database"] = database;
-        if (const auto replicas = base::intAt(app, "/spec/database/sharding/replicas")) {
-            app["spec"]["database"]["replicas"] = *replicas;
+// Returns why the pod cannot take over. Empty if it is a standby that follows the primary, or if
+// the status lists no members.
+std::string whyNot(const api::DatabaseStatus& database, const std::string& pod) {
+    std::vector<std::string> standbys;
+    for (const auto& member : database.members) {
+        if (member.state == "streaming") {
+            standbys.push_back(member.name);
         }
     }
-    return app;
+    if (database.members.empty() || std::ranges::contains(standbys, pod)) {
+        return "";
+    }
+    return std::format(
+        "--to {} is not a standby that follows the primary: {}", pod,
+        standbys.empty() ? "wait until one does" : "name " + base::join(standbys, " or "));
 }
 
-// Empty if no switchover runs.
-std::string switchoverProgress(const Json& app) {
-    for (const auto& operation : base::arrayAt(app, "/status/operations")) {
-        const auto step = textAt(operation, "/step");
-        if (textAt(operation, "/kind") == "Switchover" && step != "Succeeded" && step != "Failed") {
-            return textAt(operation, "/message");
+// Returns the message of the running switchover. Empty if none runs.
+std::string switchoverProgress(const api::AppStatus& status) {
+    for (const auto& operation : status.operations) {
+        if (operation.kind == api::OperationKind::Switchover && operation.running()) {
+            return operation.message;
         }
     }
     return "";
 }
 
 int awaitPrimary(const Globals& globals, const SwitchoverFlags& flags, const NamedApp& app,
-                 const std::string& before) {
+                 const api::AppStatus& atStart) {
+    const auto& before = atStart.databaseOf(flags.cluster)->primary;
     const auto begin = std::chrono::steady_clock::now();
     const auto elapsed = [&] {
         return std::chrono::floor<std::chrono::seconds>(std::chrono::steady_clock::now() - begin);
@@ -87,9 +74,8 @@ int awaitPrimary(const Globals& globals, const SwitchoverFlags& flags, const Nam
         if (!now && !now.error().transient()) {
             return complainOfApp(app.key, now.error());
         }
-        auto primary =
-            now ? textAt(seenFrom(flags.cluster, (*now)->json()), "/status/database/primary")
-                : before;
+        const auto status = api::statusIn<api::AppStatus>(now ? (*now)->json() : Json());
+        const auto& primary = status.databaseOf(flags.cluster)->primary;
         if (!primary.empty() && primary != before) {
             if (!flags.to.empty() && primary != flags.to) {
                 return complain(primary + " took over instead of " + flags.to + ": ask again",
@@ -97,10 +83,10 @@ int awaitPrimary(const Globals& globals, const SwitchoverFlags& flags, const Nam
             }
             return say(globals, flags.name, primary, "now");
         }
-        if (auto why = now ? switchoverFailure(app.json, (*now)->json()) : ""; !why.empty()) {
+        if (auto why = switchoverFailure(atStart, status); !why.empty()) {
             return complain("the switchover failed: " + why, kFailed);
         }
-        if (const auto text = now ? switchoverProgress((*now)->json()) : ""; !text.empty()) {
+        if (const auto text = switchoverProgress(status); !text.empty()) {
             limit = timeout;
             if (elapsed() >= kQuietSwitchover && std::exchange(shown, text) != text) {
                 std::cerr << text << "\n";
@@ -115,21 +101,22 @@ int awaitPrimary(const Globals& globals, const SwitchoverFlags& flags, const Nam
 
 }  // namespace
 
-std::string switchoverFailure(const Json& before, const Json& now) {
-    const auto& earlier = base::arrayAt(before, "/status/operations");
-    for (const auto& operation : base::arrayAt(now, "/status/operations")) {
-        if (textAt(operation, "/kind") == "Switchover" && textAt(operation, "/step") == "Failed" &&
-            std::none_of(earlier.begin(), earlier.end(), [&](const Json& one) {
-                return textAt(one, "/startedAt") == textAt(operation, "/startedAt");
-            })) {
-            return textAt(operation, "/message");
+std::string switchoverFailure(const api::AppStatus& before, const api::AppStatus& now) {
+    for (const auto& operation : now.operations) {
+        if (operation.kind == api::OperationKind::Switchover &&
+            operation.isAt(api::OperationStep::Failed) &&
+            !std::ranges::contains(before.operations, operation.startedAt,
+                                   &api::OperationStatus::startedAt)) {
+            return operation.message;
         }
     }
     return "";
 }
 
-base::Result<SwitchoverRequest> switchoverRequest(const Json& app, const std::string& to) {
-    auto primary = textAt(app, "/status/database/primary");
+base::Result<SwitchoverRequest> switchoverRequest(const Json& app, const api::AppStatus& status,
+                                                  const std::string& to, int64_t cluster) {
+    const auto& database = *status.databaseOf(cluster);
+    const auto& primary = database.primary;
     auto name = textAt(app, "/metadata/name");
     if (base::at(app, "/spec/database") == nullptr) {
         return base::fail(name + " has no `database`");
@@ -140,10 +127,11 @@ base::Result<SwitchoverRequest> switchoverRequest(const Json& app, const std::st
     if (primary.empty()) {
         return base::fail("the database of " + name + " has no primary now: wait until it has one");
     }
-    if (base::intAt(app, "/spec/database/replicas") == 0) {
+    const auto ofShards = base::intAt(app, "/spec/database/sharding/replicas");
+    if ((cluster != 0 && ofShards ? ofShards : base::intAt(app, "/spec/database/replicas")) == 0) {
         return base::fail("the database of " + name + " has no standby: raise `database.replicas`");
     }
-    if (auto problem = to.empty() || to == primary ? "" : whyNot(app, to); !problem.empty()) {
+    if (auto problem = to.empty() || to == primary ? "" : whyNot(database, to); !problem.empty()) {
         return base::fail(problem);
     }
     return SwitchoverRequest{.primary = primary, .to = to.empty() ? "any" : to};
@@ -151,13 +139,13 @@ base::Result<SwitchoverRequest> switchoverRequest(const Json& app, const std::st
 
 int switchoverCommand(const Globals& globals, const SwitchoverFlags& flags) {
     return withApp(globals, flags.name, [&](const NamedApp& app) {
-        if (flags.cluster != 0 &&
-            plan::clusterStatus(app.json.value("status", Json()), flags.cluster) == nullptr) {
+        const auto status = api::statusIn<api::AppStatus>(app.json);
+        if (flags.cluster != 0 && !status.sharding->hasCluster(flags.cluster)) {
             return complain(flags.name + " has no cluster " + std::to_string(flags.cluster) +
                                 ": see `kubectl scalableapp shards " + flags.name + "`",
                             kFailed);
         }
-        auto request = switchoverRequest(seenFrom(flags.cluster, app.json), flags.to);
+        auto request = switchoverRequest(app.json, status, flags.to, flags.cluster);
         if (!request) {
             return complain(request.error().message, kFailed);
         }
@@ -171,7 +159,7 @@ int switchoverCommand(const Globals& globals, const SwitchoverFlags& flags) {
             return complain("Pod \"" + pod.name + "\" cannot be asked: " + asked.error().str(),
                             kFailed);
         }
-        return awaitPrimary(globals, flags, app, request->primary);
+        return awaitPrimary(globals, flags, app, status);
     });
 }
 

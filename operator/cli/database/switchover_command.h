@@ -5,7 +5,7 @@
 
 #include <string>
 
-#include "base/json_fwd.h"
+#include "api/status/app.h"
 #include "base/result.h"
 #include "cli/common/command.h"
 
@@ -24,11 +24,13 @@ struct SwitchoverRequest {
 };
 
 // Chooses the pods for a switchover. Fails if there is no primary, or no member that can take over.
-base::Result<SwitchoverRequest> switchoverRequest(const base::Json& app, const std::string& to);
+base::Result<SwitchoverRequest> switchoverRequest(const base::Json& app,
+                                                  const api::AppStatus& status,
+                                                  const std::string& to, int64_t cluster = 0);
 
 int switchoverCommand(const Globals& globals, const SwitchoverFlags& flags);
 
 // Returns the message of a switchover that began after `before` and failed. Empty if there is none.
-std::string switchoverFailure(const base::Json& before, const base::Json& now);
+std::string switchoverFailure(const api::AppStatus& before, const api::AppStatus& now);
 
 }  // namespace cli

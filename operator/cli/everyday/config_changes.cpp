@@ -1,13 +1,17 @@
 #include "cli/everyday/config_changes.h"
 
 #include <algorithm>
+#include <format>
 #include <iostream>
+#include <ranges>
 #include <set>
 #include <sstream>
 #include <utility>
 
 #include "api/labels.h"
 #include "api/object.h"
+#include "base/text.h"
+#include "cli/common/lookup.h"
 #include "cli/common/target.h"
 #include "cli/common/tier_lists.h"
 #include "cli/release/restart_command.h"
@@ -68,11 +72,7 @@ bool followsConfig(const Json& app) {
 }
 
 std::string objectsIn(const ConfigVersions& versions) {
-    std::string out;
-    for (const auto& entry : versions) {
-        out += (out.empty() ? "" : ", ") + entry.first;
-    }
-    return out;
+    return base::join(std::views::keys(versions), ", ");
 }
 
 }  // namespace
@@ -86,25 +86,21 @@ const kube::ResourceType* configTypeOf(const std::string& kind) {
 }
 
 std::string selectorOfPods(const Json& deployment) {
-    std::string out;
-    if (const auto* labels = base::at(deployment, "/spec/selector/matchLabels")) {
-        for (const auto& label : labels->items()) {
-            out += (out.empty() ? "" : ",") + label.key() + "=" + textAt(label.value(), "");
-        }
-    }
-    return out;
+    const auto* labels = base::at(deployment, "/spec/selector/matchLabels");
+    return labels == nullptr ? "" : base::join(labels->items(), ",", [](const auto& label) {
+        return label.key() + "=" + textAt(label.value(), "");
+    });
 }
 
 Json restartWithVersions(const Json& deployment, const ConfigVersions& versions) {
     auto out = restartPatch("");
-    std::string note;
+    std::vector<std::string> note;
     for (const auto& [object, version] : versionsNotedOn(deployment)) {
         const auto newer = versions.find(object);
-        note += (note.empty() ? "" : " ") + object + "=" +
-                (newer == versions.end() ? version : newer->second);
+        note.push_back(object + "=" + (newer == versions.end() ? version : newer->second));
     }
     if (!note.empty()) {
-        out["metadata"]["annotations"][plan::kConfigAnnotation] = note;
+        out["metadata"]["annotations"][plan::kConfigAnnotation] = base::join(note, " ");
     }
     return out;
 }
@@ -120,11 +116,12 @@ ConfigChanges::ConfigChanges(kube::Client& client, kube::ObjectKey app,
             before_[object] = textAt(read(object), "/metadata/resourceVersion");
         }
     }
-    for (const auto& deployment : programDeployments(client_, app_).valueOr({})) {
+    for (const auto& deployment : programDeployments(client_, app_).value_or({})) {
         templates_[textAt(deployment, "/metadata/name")] = podTemplateIn(deployment);
     }
     if (hasDocuments()) {
-        for (const auto& pod : podsOf(client_, app_, selectorOfTiers(programTiers())).valueOr({})) {
+        for (const auto& pod :
+             podsOf(client_, app_, selectorOfTiers(programTiers())).value_or({})) {
             earlierPods_.insert(textAt(pod, "/metadata/uid"));
         }
     }
@@ -132,20 +129,10 @@ ConfigChanges::ConfigChanges(kube::Client& client, kube::ObjectKey app,
 
 kube::ApiResult<std::vector<Json>> programDeployments(kube::Client& client,
                                                       const kube::ObjectKey& app) {
-    const auto found = client.list(programDeploymentType(),
-                                   {.namespace_ = app.namespace_,
-                                    .labelSelector = std::string(api::kAppLabel) + "=" + app.name +
-                                                     "," + selectorOfTiers(programTiers())},
-                                   {});
-    if (!found) {
-        return base::failWith(found.error());
-    }
-    std::vector<Json> out;
-    out.reserve(found->items.size());
-    for (const auto& item : found->items) {
-        out.push_back(item->json());
-    }
-    return out;
+    const auto selector =
+        std::format("{}={},{}", api::kAppLabel, app.name, selectorOfTiers(programTiers()));
+    return listAsJson(client, programDeploymentType(),
+                      {.namespace_ = app.namespace_, .labelSelector = selector});
 }
 
 // Reads the object as raw text, because the client drops `managedFields`, which has the write
@@ -154,7 +141,7 @@ Json ConfigChanges::read(const std::string& object) const {
     const auto slash = object.find('/');
     const auto* type = configTypeOf(object.substr(0, slash));
     const auto text = client_.getRaw(type->path({app_.namespace_, object.substr(slash + 1)}), {});
-    return base::parseJson(text.valueOr("")).valueOr(Json());
+    return base::parseJson(text.value_or("")).value_or(Json());
 }
 
 std::vector<std::string> ConfigChanges::replaced() const {
@@ -175,7 +162,7 @@ bool ConfigChanges::isOutdatedIn(const Json& deployment, const std::string& obje
     if (then == templates_.end()) {
         return false;
     }
-    auto pods = podsOf(client_, app_, selectorOfPods(deployment)).valueOr({});
+    auto pods = podsOf(client_, app_, selectorOfPods(deployment)).value_or({});
     // A changed template brings new pods, unless it reverts to those that a failed release left
     // serving.
     if (!base::sameJson(then->second, podTemplateIn(deployment))) {
@@ -212,7 +199,7 @@ bool ConfigChanges::awaitsOperator(const Json& app) {
     operatorDeadline_ = operatorDeadline_.value_or(now + kLongestWait);
     return now < *operatorDeadline_ && followsConfig(app) &&
            std::ranges::any_of(
-               programDeployments(client_, app_).valueOr({}), [&](const Json& deployment) {
+               programDeployments(client_, app_).value_or({}), [&](const Json& deployment) {
                    const auto outdated = outdatedIn(deployment, app);
                    return std::ranges::any_of(versionsNotedOn(deployment), [&](const auto& noted) {
                        return outdated.contains(noted.first);
@@ -228,7 +215,7 @@ base::Result<std::vector<std::string>> ConfigChanges::restartReaders(const Json&
                   << " (" << all.error().str() << "); to restart them: " << byHand << '\n';
     }
     std::vector<std::string> out;
-    for (const auto& deployment : all.valueOr({})) {
+    for (const auto& deployment : all.value_or({})) {
         const auto name = textAt(deployment, "/metadata/name");
         const auto outdated = outdatedIn(deployment, app);
         if (!outdated.empty() && !followsConfig(app)) {
@@ -246,9 +233,9 @@ base::Result<std::vector<std::string>> ConfigChanges::restartReaders(const Json&
                                             kube::PatchType::MergePatch,
                                             restartWithVersions(deployment, outdated), {});
             if (!done) {
-                return base::fail((name + " still has the earlier content of " +
-                                   objectsIn(outdated) + " (" + done.error().str() + "): ")
-                                      .append(byHand));
+                return base::fail(std::format("{} still has the earlier content of {} ({}): {}",
+                                              name, objectsIn(outdated), done.error().str(),
+                                              byHand));
             }
             std::cout << "Restarting " << name << " for " << objectsIn(outdated) << '\n';
             out.push_back(name);

@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "api/labels.h"
-#include "api/object.h"
 #include "cli/common/deployers.h"
 #include "cli/common/manifest.h"
 #include "cli/everyday/config_changes.h"
@@ -13,6 +12,7 @@
 #include "cli/everyday/foreign_settings.h"
 #include "cli/everyday/secret_target.h"
 #include "cli/plan/plan_command.h"
+#include "cli/status/causes.h"
 #include "plan/common/job_runs.h"
 #include "plan/release/migrated.h"
 #include "reconcile/resources.h"
@@ -37,7 +37,7 @@ base::Status useImage(const std::string& image, Manifest& manifest) {
 struct DeployedApp {
     kube::ObjectKey key;
     const Manifest& inFile;
-    Json before;
+    ParsedApp before;
     ConfigChanges config;
 };
 
@@ -52,12 +52,11 @@ bool keepsChangedConfig(const DeployedApp& deployed) {
 // Deletes a failed migration's Jobs so that they run again, and returns their UIDs. The fix may
 // have been in a Secret or the data, which the operator does not see, so each deploy is a new
 // attempt.
-std::vector<std::string> repeatFailedMigration(const NamedApp& app, const Json& before) {
+std::vector<std::string> repeatFailedMigration(const NamedApp& app, const api::AppStatus& before) {
     const auto spec = api::parseScalableApp(app.json, api::UnknownFields::Ignore);
     if (!spec || !spec->migration || spec->management == api::Management::Observe ||
-        base::viewAt(before, "/status/rootCause/tier") != "migration" ||
-        !api::hasCondition(before, "Stalled") ||
-        base::viewAt(before, "/status/migration/job") != plan::migrationName(*spec)) {
+        before.rootCause->tier != "migration" || !isTrue(before, "Stalled") ||
+        before.migration->job != plan::migrationName(*spec)) {
         return {};
     }
     const auto& type = *reconcile::childType("batch/v1", "Job");
@@ -104,10 +103,9 @@ void warnOfOtherReaders(const NamedApp& app, const ConfigChanges& config,
         if (!target) {
             continue;
         }
-        for (const auto& warning : target->warnings) {
-            if (std::ranges::none_of(inFile, [&](const Manifest& one) {
-                    return warning.starts_with(one.app.name + " reads ");
-                })) {
+        for (const auto& [application, warning] : target->otherReaders) {
+            if (std::ranges::none_of(
+                    inFile, [&](const Manifest& one) { return one.app.name == application; })) {
                 std::cerr << "warning: " << object << ": " << warning << '\n';
             }
         }
@@ -120,13 +118,14 @@ int followDeployed(Globals globals, DeployedApp& deployed, const std::vector<Man
     const int code = withApp(globals, deployed.key.name, [&](const NamedApp& app) {
         warnOfForeignSettings(app, deployed.inFile);
         warnOfOtherReaders(app, deployed.config, inFile);
-        return followRollout(app, {.image = deployed.inFile.app.web.image,
-                                   .timeoutSeconds = timeoutSeconds,
-                                   .before = std::make_optional<Json>(deployed.before),
-                                   .written = std::make_optional<Json>(app.json),
-                                   .config = &deployed.config,
-                                   .deletedJobs = repeatFailedMigration(app, deployed.before),
-                                   .changed = "the file is applied"});
+        return followRollout(app,
+                             {.image = deployed.inFile.app.web.image,
+                              .timeoutSeconds = timeoutSeconds,
+                              .before = deployed.before,
+                              .written = std::make_optional<Json>(app.json),
+                              .config = &deployed.config,
+                              .deletedJobs = repeatFailedMigration(app, deployed.before.status),
+                              .changed = "the file is applied"});
     });
     if (code == kFailed && keepsChangedConfig(deployed)) {
         std::cerr << kConfigStaysChanged;
@@ -148,7 +147,7 @@ int applyAndFollow(const Globals& globals, const Session& session, const Manifes
         const auto live = session.client->get(reconcile::scalableApps(), key, {});
         deployed.push_back({.key = key,
                             .inFile = manifest,
-                            .before = live ? (*live)->json() : Json::object(),
+                            .before = {live ? (*live)->json() : Json::object()},
                             .config = ConfigChanges(*session.client, key, manifests.others)});
         objects.push_back(manifest.object);
         if (const auto tool = gitOpsToolIn(readManagedFields(*session.client, key));
@@ -250,6 +249,7 @@ int followImage(const Globals& globals, const DeployFlags& flags) {
         ConfigChanges config(app.client, app.key, {});
         return followRollout(app, {.image = flags.image,
                                    .timeoutSeconds = flags.timeoutSeconds,
+                                   .before = {app.json},
                                    .config = &config,
                                    .changed = "nothing was changed, and the rollout goes on"});
     });

@@ -8,9 +8,11 @@
 #include <iostream>
 #include <map>
 #include <memory>
+#include <ranges>
 #include <sstream>
 
 #include "base/redact.h"
+#include "base/text.h"
 #include "cli/common/interrupt.h"
 #include "cli/common/last_applied.h"
 #include "cli/common/shown_value.h"
@@ -39,29 +41,37 @@ std::map<std::string, std::string> storedValuesOf(const Json& object) {
     return out;
 }
 
-// Describes which keys applying the document sets, removes or keeps. kubectl removes only keys that
-// it has applied before, and none that came from `stringData`.
-std::string keysThatChange(const Json& document, const Json& live) {
+// Describes in `change` which keys applying the document sets, removes or keeps. kubectl removes
+// only keys that it has applied before, and none that came from `stringData`.
+void compareKeys(const Json& document, const Json& live, Change& change) {
     const auto wanted = storedValuesOf(document);
     auto present = storedValuesOf(live);
-    std::string out;
+    std::vector<std::string> written;
     for (const auto& [key, value] : wanted) {
         if (!present.contains(key) || present[key] != value) {
-            out += (out.empty() ? "sets " : ", ") + key;
+            written.push_back(key);
         }
+    }
+    std::vector<std::string> effects;
+    change.action = Action::Keep;
+    if (!written.empty()) {
+        effects.push_back("sets " + base::join(written, ", "));
+        change.action = Action::Change;
     }
     auto last = lastAppliedOf(live);
     last.erase("stringData");
     const auto applied = storedValuesOf(last);
-    for (const auto& entry : present) {
-        if (!wanted.contains(entry.first)) {
-            out += (out.empty() ? "" : "; ") +
-                   (applied.contains(entry.first)
-                        ? "removes " + entry.first
-                        : "keeps " + entry.first + ", which is not in the file");
+    for (const auto& key : std::views::keys(present)) {
+        if (!wanted.contains(key)) {
+            const bool isRemoved = applied.contains(key);
+            if (change.action != Action::Change) {
+                change.action = isRemoved ? Action::Change : Action::Apply;
+            }
+            effects.push_back(isRemoved ? "removes " + key
+                                        : "keeps " + key + ", which is not in the file");
         }
     }
-    return out;
+    change.effect = base::join(effects, "; ");
 }
 
 int applyThroughKubectl(const Kubectl& kubectl, const std::vector<Json>& documents,
@@ -99,11 +109,9 @@ std::vector<Change> changesOfDocuments(kube::Client& client, const std::string& 
             const auto live = client.get(
                 *type, {textAt(document, "/metadata/namespace", namespace_), change.name}, {});
             if (live) {
-                change.effect = keysThatChange(
-                    document, withLastApplied(client, *type, (*live)->meta().key, (*live)->json()));
-                if (!change.effect.starts_with("keeps ")) {
-                    change.action = change.effect.empty() ? Action::Keep : Action::Change;
-                }
+                compareKeys(document,
+                            withLastApplied(client, *type, (*live)->meta().key, (*live)->json()),
+                            change);
             } else if (live.error().is(kube::ErrorKind::NotFound)) {
                 change.action = Action::Make;
             } else {

@@ -1,9 +1,10 @@
 #include "cli/everyday/env_command.h"
 
+#include <format>
 #include <iostream>
+#include <ranges>
 
 #include "api/pod.h"
-#include "base/lower_case.h"
 #include "base/text.h"
 #include "cli/common/lookup.h"
 #include "cli/common/shown_value.h"
@@ -35,7 +36,8 @@ void addVariablesOfSource(const Json& source, const ReadData& read,
         const auto variable = prefix + item.key();
         out[variable] = {
             .source = object,
-            .value = isSecret ? std::nullopt : valueToShow(variable, textAt(item.value(), ""))};
+            .value = isSecret ? std::nullopt : valueToShow(variable, textAt(item.value(), "")),
+            .wholeSecret = isSecret ? name : ""};
     }
 }
 
@@ -48,7 +50,7 @@ ListedVariable listedVariableOf(const Json& variable, const ReadData& read) {
     if (const auto* map = base::at(variable, "/valueFrom/configMapKeyRef")) {
         const auto key = textAt(*map, "/key");
         const auto value =
-            base::stringAt(read("ConfigMap", textAt(*map, "/name")).valueOr(Json()), "/" + key);
+            base::stringAt(read("ConfigMap", textAt(*map, "/name")).value_or(Json()), "/" + key);
         return {.source = "ConfigMap " + textAt(*map, "/name") + ", key " + key,
                 .value = value ? valueToShow(name, *value) : std::nullopt};
     }
@@ -117,12 +119,9 @@ int envCommand(const Globals& globals, const EnvFlags& flags) {
                                  : releaseServingInstead(named.client, *app).value_or(*app));
         const auto found = processes.find(flags.process);
         if (found == processes.end()) {
-            std::string names;
-            for (const auto& process : processes) {
-                names += " " + process.first;
-            }
             return complain(
-                "--process: " + flags.name + " has no process " + flags.process + ", only:" + names,
+                std::format("--process: {} has no process {}, only: {}", flags.name, flags.process,
+                            base::join(std::views::keys(processes), " ")),
                 kFailed);
         }
         printVariables(

@@ -20,6 +20,7 @@ struct EnvFlags {
 struct ListedVariable {
     std::string source;
     std::optional<std::string> value = {};  // empty if it is secret or known only in the pod
+    std::string wholeSecret = {};  // the Secret, if the variable comes from one through `envFrom`
 };
 
 // A function that returns the `data` of a Secret or a ConfigMap, or why it cannot be read.

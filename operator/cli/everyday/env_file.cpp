@@ -4,8 +4,8 @@
 #include <array>
 #include <cctype>
 
-#include "base/json.h"
 #include "base/line_ends.h"
+#include "base/text.h"
 
 namespace cli {
 namespace {
@@ -106,8 +106,7 @@ base::Result<EnvValue> takeEnvValue(std::string_view& rest) {
     if (out->text.find('}', out->text.find("${")) != std::string::npos) {
         return parsersDisagree("${...}", std::string("write the value out, or ") + kSetItAlone);
     }
-    // dumpJson() replaces invalid UTF-8, so a round trip through JSON detects it.
-    if (base::parseJson(base::dumpJson(out->text)).valueOr(base::Json()) != out->text) {
+    if (!base::isUtf8(out->text)) {
         return base::fail("is not UTF-8: save the file as UTF-8");
     }
     return out;

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "base/text.h"
 #include "cli/everyday/config_changes.h"
 #include "plan/release/release_record.h"
 #include "reconcile/resources.h"
@@ -76,8 +77,8 @@ std::set<std::string> foreignVariablesOf(const Json& deployment) {
             const auto variables = container.value("f:env", Json::object());
             for (const auto& variable : variables.items()) {
                 if (variable.key().starts_with("k:")) {
-                    names.insert(
-                        textAt(base::parseJson(variable.key().substr(2)).valueOr(Json()), "/name"));
+                    names.insert(textAt(base::parseJson(variable.key().substr(2)).value_or(Json()),
+                                        "/name"));
                 }
             }
         }
@@ -86,34 +87,26 @@ std::set<std::string> foreignVariablesOf(const Json& deployment) {
     return out;
 }
 
-std::string listOfNames(const std::set<std::string>& names, const std::string& separator) {
-    std::string out;
-    for (const auto& name : names) {
-        out += (out.empty() ? "" : separator) + name;
-    }
-    return out;
-}
-
 }  // namespace
 
 void warnOfForeignSettings(const NamedApp& app, const Manifest& inFile) {
     if (const auto names = settingsNotInFile(app.json, inFile); !names.empty()) {
         std::cerr << "warning: " << app.key.name
-                  << " keeps settings that the file does not have: " << listOfNames(names, ", ")
+                  << " keeps settings that the file does not have: " << base::join(names, ", ")
                   << ". Add them to the file, or remove them: kubectl edit scalableapp "
                   << app.key.name << " -n " << app.key.namespace_ << '\n';
     }
     const auto& type = *reconcile::childType("apps/v1", "Deployment");
-    for (const auto& deployment : programDeployments(app.client, app.key).valueOr({})) {
+    for (const auto& deployment : programDeployments(app.client, app.key).value_or({})) {
         const auto name = textAt(deployment, "/metadata/name");
         // The Deployment is read as raw text, because the client drops `managedFields`.
         const auto text = app.client.getRaw(type.path({app.key.namespace_, name}), {});
-        const auto names = foreignVariablesOf(base::parseJson(text.valueOr("")).valueOr(Json()));
+        const auto names = foreignVariablesOf(base::parseJson(text.value_or("")).value_or(Json()));
         if (!names.empty()) {
             std::cerr << "warning: " << name << " keeps variables that were added to it directly: "
-                      << listOfNames(names, ", ") << ". To remove them: kubectl set env -n "
+                      << base::join(names, ", ") << ". To remove them: kubectl set env -n "
                       << app.key.namespace_ << " deployment/" << name << " "
-                      << listOfNames(names, "- ") << "-\n";
+                      << base::join(names, "- ") << "-\n";
         }
     }
 }

@@ -1,5 +1,6 @@
 #include "cli/everyday/init_command.h"
 
+#include <format>
 #include <iostream>
 #include <set>
 #include <sstream>
@@ -31,10 +32,10 @@ std::string templateWith(const std::set<std::string>& parts) {
 std::pair<std::string, std::string> spreadSchedules(const std::string& name) {
     constexpr int kHex = 16;
     const auto hash = std::stoull(plan::intentHash(base::Json(name)), nullptr, kHex);
-    const auto minute = std::to_string(hash % 60) + " ";
+    const auto minute = hash % 60;
     const auto hour = hash / 60 % 4;
-    return {minute + std::to_string(hour) + " * * *",
-            minute + std::to_string(hour + 2) + " * * " + std::to_string(hash / 240 % 7)};
+    return {std::format("{} {} * * *", minute, hour),
+            std::format("{} {} * * {}", minute, hour + 2, hash / 240 % 7)};
 }
 
 }  // namespace

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <format>
 #include <iostream>
 #include <vector>
 
@@ -23,13 +24,14 @@ using base::Json;
 using base::textAt;
 
 // Returns warnings about problems in the status that the `Ready` condition does not cover.
-std::vector<std::string> gapsInStatus(const Json& before, const Json& now) {
+std::vector<std::string> gapsInStatus(const kube::ObjectKey& app, const api::AppStatus& before,
+                                      const api::AppStatus& now) {
     std::vector<std::string> out;
     const auto add = [&](const char* type, std::string_view status) {
-        const auto* condition = api::conditionOf(now, type);
-        if (condition != nullptr && base::viewAt(*condition, "/status") == status) {
-            out.push_back(type + std::string(status == api::kTrue ? ": " : " is False: ") +
-                          textAt(*condition, "/message"));
+        const auto* condition = api::findCondition(now.conditions, type);
+        if (condition != nullptr && condition->status == status) {
+            out.push_back(std::format("{}{}: {}", type, status == api::kTrue ? "" : " is False",
+                                      condition->message));
         }
     };
     for (const char* type : {"Paused", "InMaintenance", "HighErrorRate", "PartiallyEnforced",
@@ -39,32 +41,31 @@ std::vector<std::string> gapsInStatus(const Json& before, const Json& now) {
     for (const char* type : {"Exposed", "ZonesSatisfied", "ShardsPlaced", "DatabaseImported"}) {
         add(type, api::kFalse);
     }
-    if (const auto* ready = api::conditionOf(now, "Ready");
-        ready != nullptr && base::viewAt(*ready, "/reason") == plan::kScaledToZero) {
-        out.push_back(textAt(*ready, "/message"));
+    if (const auto* ready = api::findCondition(now.conditions, "Ready");
+        ready != nullptr && ready->reason == plan::kScaledToZero) {
+        out.push_back(ready->message);
     }
-    const auto& known = base::arrayAt(before, "/status/warnings");
-    for (const auto& warning : base::arrayAt(now, "/status/warnings")) {
-        const auto isSame = [&](const Json& one) {
-            return base::viewAt(one, "/tier") == base::viewAt(warning, "/tier") &&
-                   base::viewAt(one, "/reason") == base::viewAt(warning, "/reason");
+    for (const auto& warning : now.warnings) {
+        const auto& reason = warning.reason;
+        const auto isSame = [&](const auto& one) {
+            return one.tier == warning.tier && one.reason == reason;
         };
-        const auto reason = base::viewAt(warning, "/reason");
         if (reason == "PartiallyEnforced" || reason == "ShardRuleBroken" ||
-            reason == "ShardNotChecked" || std::ranges::none_of(known, isSame)) {
-            out.push_back(textAt(warning, "/tier") + ": " + textAt(warning, "/message"));
+            reason == "ShardNotChecked" || std::ranges::none_of(before.warnings, isSame)) {
+            out.push_back(warning.tier + ": " + warning.message);
         }
     }
-    if (base::boolAt(now, "/status/sharding/checking") == true) {
+    if (now.sharding->checking) {
         out.push_back(
-            "the shards' schema has not been checked yet: run kubectl scalableapp shards check " +
-            textAt(now, "/metadata/name") + " -n " + textAt(now, "/metadata/namespace"));
+            std::format("the shards' schema has not been checked yet: run kubectl scalableapp "
+                        "shards check {} -n {}",
+                        app.name, app.namespace_));
     }
     return out;
 }
 
 // Reports pods that still use the old image and secrets. A worker can take long to finish its work.
-void tellOfEarlierPods(const NamedApp& app, const std::vector<Json>& pods) {
+void reportEarlierPods(const NamedApp& app, const std::vector<Json>& pods) {
     const auto stopping = std::ranges::count_if(pods, [](const Json& pod) {
         return api::isDeleting(pod) && api::mainContainerStatus(pod).running;
     });
@@ -72,7 +73,7 @@ void tellOfEarlierPods(const NamedApp& app, const std::vector<Json>& pods) {
         std::cout << stopping << (stopping == 1 ? " earlier pod is" : " earlier pods are")
                   << " still stopping\n";
     }
-    for (const auto& pod : podsOf(app.client, app.key, selectorOfTiers({"jobs"})).valueOr({})) {
+    for (const auto& pod : podsOf(app.client, app.key, selectorOfTiers({"jobs"})).value_or({})) {
         if (api::mainContainerStatus(pod).running) {
             std::cout << "the job in pod " << textAt(pod, "/metadata/name")
                       << " keeps the image and the variables that it started with\n";
@@ -80,14 +81,14 @@ void tellOfEarlierPods(const NamedApp& app, const std::vector<Json>& pods) {
     }
 }
 
-std::string addressOfSite(const Json& app) {
+std::string addressOfSite(const api::AppStatus& status) {
     std::string out;
-    for (const auto& endpoint : base::arrayAt(app, "/status/endpoints")) {
-        if (base::viewAt(endpoint, "/name") == "public") {
-            return " at " + textAt(endpoint, "/address");
+    for (const auto& endpoint : status.endpoints) {
+        if (endpoint.name == "public") {
+            return " at " + endpoint.address;
         }
-        if (base::viewAt(endpoint, "/name") == "web") {
-            out = " at " + textAt(endpoint, "/address") + " (inside the cluster)";
+        if (endpoint.name == "web") {
+            out = " at " + endpoint.address + " (inside the cluster)";
         }
     }
     return out;
@@ -114,7 +115,7 @@ kube::ApiResult<std::string> logOfEndedContainer(kube::Client& client, const kub
     }
 }
 
-void printLogOfCrash(const NamedApp& app, const plan::Told& cause) {
+void printLogOfCrash(const NamedApp& app, const api::CauseStatus& cause) {
     const kube::ObjectKey key{app.key.namespace_, cause.pod};
     const auto found = listOrGet(app.client, podType(), key);
     const auto spec = api::parseScalableApp(app.json, api::UnknownFields::Ignore);
@@ -147,9 +148,9 @@ void printLogOfCrash(const NamedApp& app, const plan::Told& cause) {
 }
 
 // Removes the migration log line that the status message quotes, since the log was already printed.
-std::string withoutMigrationLog(std::string text, const Json& app) {
-    for (const auto& line : base::arrayAt(app, "/status/migration/lastLogLines")) {
-        const auto quoted = ": " + textAt(line, "") + ";";
+std::string withoutMigrationLog(std::string text, const api::MigrationStatus& migration) {
+    for (const auto& line : migration.lastLogLines) {
+        const auto quoted = ": " + line + ";";
         if (const auto at = text.find(quoted); at != std::string::npos) {
             return text.erase(at, quoted.size() - 1);
         }
@@ -157,27 +158,29 @@ std::string withoutMigrationLog(std::string text, const Json& app) {
     return text;
 }
 
-std::string adviceForMissingSecret(const NamedApp& app, const plan::Told& cause) {
+std::string adviceForMissingSecret(const NamedApp& app, const api::CauseStatus& cause) {
     const std::string opening = "secret \"";
-    const auto at = cause.cause.find(opening);
+    const auto at = cause.message.find(opening);
     if (cause.reason != "CreateContainerConfigError" || at == std::string::npos ||
-        std::ranges::count(applicationTiers(), cause.tier) == 0) {
+        !std::ranges::contains(applicationTiers(), cause.tier)) {
         return "";
     }
     const auto begin = at + opening.size();
     return "correct its name in `env` or `envFrom`, or create it: kubectl scalableapp secret set " +
            app.key.name + " -n " + app.key.namespace_ + " --secret " +
-           cause.cause.substr(begin, cause.cause.find('"', begin) - begin) + " --from-file .env";
+           cause.message.substr(begin, cause.message.find('"', begin) - begin) +
+           " --from-file .env";
 }
 
 }  // namespace
 
-void reportRollout(const NamedApp& app, const Json& before, const Json& now, bool isRelease) {
+void reportRollout(const NamedApp& app, const ParsedApp& before, const ParsedApp& now,
+                   bool isRelease) {
     std::cout.flush();
-    for (const auto& gap : gapsInStatus(before, now)) {
+    for (const auto& gap : gapsInStatus(app.key, before.status, now.status)) {
         std::cerr << "warning: " << gap << '\n';
     }
-    const auto pods = podsOf(app.client, app.key, selectorOfTiers(programTiers())).valueOr({});
+    const auto pods = podsOf(app.client, app.key, selectorOfTiers(programTiers())).value_or({});
     // The Secrets are checked because another tool may have changed them.
     const auto secrets = checkSecrets(app.client, app.key.namespace_, pods);
     for (const auto& secret : secrets.changed) {
@@ -186,40 +189,41 @@ void reportRollout(const NamedApp& app, const Json& before, const Json& now, boo
     if (!secrets.forbidden.empty()) {
         std::cerr << "note: not checked " << uncheckedSecretsText(secrets.forbidden) << '\n';
     }
-    tellOfEarlierPods(app, pods);
-    if (api::hasCondition(now, "Ready")) {
-        std::cout << app.key.name << " is Ready with " << textAt(now, "/spec/web/image")
-                  << addressOfSite(now) << '\n';
+    reportEarlierPods(app, pods);
+    const auto served = textAt(now.json, "/spec/web/image") + addressOfSite(now.status);
+    if (isTrue(now.status, "Ready")) {
+        std::cout << app.key.name << " is Ready with " << served << '\n';
     } else {
         std::cout.flush();
         std::cerr << "warning: " << app.key.name
-                  << " is not Ready for another reason: " << rootCauseOf(now).cause << '\n';
-        std::cout << (isRelease ? app.key.name + " serves with " + textAt(now, "/spec/web/image") +
-                                      addressOfSite(now)
+                  << " is not Ready for another reason: " << rootCauseOf(now.status).message
+                  << '\n';
+        std::cout << (isRelease ? app.key.name + " serves with " + served
                                 : "The restarted pods of " + app.key.name + " are ready")
                   << '\n';
     }
     std::cout.flush();
 }
 
-int reportRolloutFailure(const NamedApp& app, const RolloutFailure& failure) {
+void reportRolloutFailure(const NamedApp& app, const RolloutFailure& failure,
+                          bool migrationLogWasShown) {
     const auto& cause = failure.cause;
-    if (!cause.pod.empty() && !(cause.tier == "migration" && failure.migrationLogWasShown)) {
+    if (!cause.pod.empty() && !(cause.tier == "migration" && migrationLogWasShown)) {
         printLogOfCrash(app, cause);
     }
     std::cout.flush();
     const auto seen = StatusReader(app.client, app.key).read();
-    const bool isRootCause = seen && rootCauseOf(seen->app).tier == cause.tier &&
-                             rootCauseOf(seen->app).reason == cause.reason;
+    const auto root = seen ? rootCauseOf(seen->view.status) : api::CauseStatus();
+    const bool isRootCause = seen && root.tier == cause.tier && root.reason == cause.reason;
     auto advice = adviceForMissingSecret(app, cause);
     const bool replacesFix = !advice.empty();
     if (advice.empty() && isRootCause) {
         advice = seen->view.whatToDo;
     }
     const bool repeatsFix = !cause.fix.empty() && advice.contains(cause.fix);
-    auto text = replacesFix || repeatsFix ? cause.cause : failure.message;
-    if (seen && failure.migrationLogWasShown) {
-        text = withoutMigrationLog(std::move(text), seen->app);
+    auto text = replacesFix || repeatsFix ? cause.message : failure.message;
+    if (seen && migrationLogWasShown) {
+        text = withoutMigrationLog(std::move(text), *seen->view.status.migration);
     }
     if (failure.wasShown && !cause.reason.empty()) {
         text = cause.tier + ": " + cause.reason + ", as above";
@@ -237,7 +241,6 @@ int reportRolloutFailure(const NamedApp& app, const RolloutFailure& failure) {
     }
     std::cerr << "  for more: kubectl scalableapp status " << app.key.name << " -n "
               << app.key.namespace_ << '\n';
-    return kFailed;
 }
 
 }  // namespace cli

@@ -1,10 +1,12 @@
 #include "cli/everyday/secret_command.h"
 
 #include <algorithm>
+#include <format>
 #include <functional>
 #include <iostream>
 
 #include "api/common_metadata.h"
+#include "base/text.h"
 #include "cli/common/last_applied.h"
 #include "cli/common/target.h"
 #include "cli/everyday/config_changes.h"
@@ -25,14 +27,6 @@ struct SecretChange {
     std::vector<std::string> results;
     std::vector<std::string> warnings;
 };
-
-std::string namesWithCommas(const std::vector<std::string>& names) {
-    std::string out;
-    for (const auto& name : names) {
-        out += (out.empty() ? "" : ", ") + name;
-    }
-    return out;
-}
 
 // Returns the processes that will read each changed key once `patch` is applied.
 std::map<std::string, KeyReaders> readersAfter(const NamedApp& app, const SecretTarget& target,
@@ -66,7 +60,7 @@ base::Result<SecretChange> changeThatSets(const NamedApp& app, const SecretTarge
                                           const SecretFlags& flags) {
     const auto values = readSecretValues(flags.file, flags.key);
     if (!values) {
-        return base::failWith(values.error());
+        return std::unexpected(values.error());
     }
     if (flags.key.empty() && isValueWithoutKey(*values, target)) {
         return base::fail(
@@ -81,9 +75,9 @@ base::Result<SecretChange> changeThatSets(const NamedApp& app, const SecretTarge
     }
     for (const auto& [key, readers] : readersAfter(app, target, out.data)) {
         for (const auto& [source, processes] : readers.otherSources) {
-            out.warnings.push_back((key + " has no effect on " + namesWithCommas(processes) +
-                                    ", where another source overrides it: ")
-                                       .append(source));
+            out.warnings.push_back(
+                std::format("{} has no effect on {}, where another source overrides it: {}", key,
+                            base::join(processes, ", "), source));
         }
         if (!readers.any && readers.otherSources.empty() && !target.readers.empty()) {
             out.warnings.push_back("no process gets " + key + ", because only other keys of " +
@@ -117,14 +111,13 @@ base::Result<SecretChange> changeThatUnsets(const NamedApp& app, const SecretTar
     for (const auto& [key, readers] : readersAfter(app, target, out.data)) {
         if (!readers.requiredBy.empty()) {
             return base::fail("nothing is removed: without " + key + ", no pod of " +
-                              namesWithCommas(readers.requiredBy) +
+                              base::join(readers.requiredBy, ", ") +
                               " could start. First deploy a manifest that does not refer to it");
         }
         out.results.push_back(key + " is removed");
         for (const auto& [source, processes] : readers.otherSources) {
-            out.warnings.push_back(
-                (key + " is still set for " + namesWithCommas(processes) + ", by another source: ")
-                    .append(source));
+            out.warnings.push_back(std::format("{} is still set for {}, by another source: {}", key,
+                                               base::join(processes, ", "), source));
         }
     }
     return out;
@@ -173,6 +166,7 @@ int restartAndFollow(const NamedApp& app, const std::vector<Json>& deployments,
                      const std::string& secret, const std::string& version, int timeoutSeconds) {
     RolloutGoal goal{
         .timeoutSeconds = timeoutSeconds,
+        .before = {app.json},
         .changed = "the Secret " + secret + " is changed and its readers are restarting",
         .adviceAfterFailure =
             "the Secret " + secret +
@@ -206,10 +200,11 @@ void printSecretChange(const NamedApp& app, const SecretTarget& target,
         std::cout << "Secret " << secret << ": " << result << '\n';
     }
     std::cout << std::flush;
-    for (const auto* warnings : {&change.warnings, &target.warnings}) {
-        for (const auto& warning : *warnings) {
-            std::cerr << "warning: " << warning << '\n';
-        }
+    for (const auto& warning : change.warnings) {
+        std::cerr << "warning: " << warning << '\n';
+    }
+    for (const auto& reader : target.otherReaders) {
+        std::cerr << "warning: " << reader.warning << '\n';
     }
     if (!target.writer.empty()) {
         std::cerr << "warning: " << target.writer << " writes the Secret " << secret
@@ -218,7 +213,7 @@ void printSecretChange(const NamedApp& app, const SecretTarget& target,
     if (app.json.is_null()) {
         std::cout << "There is no ScalableApp " << app.key.name
                   << " yet, so nothing is restarted.\n";
-    } else if (target.readers.empty() && target.warnings.empty()) {
+    } else if (target.readers.empty() && target.otherReaders.empty()) {
         std::cerr << "warning: no process gets these keys until the manifest of " << app.key.name
                   << " names the Secret " << secret << ", for example in `envFrom`\n";
     } else if (std::ranges::any_of(target.readers, [](const auto& process) {
@@ -243,7 +238,7 @@ void warnOfKeysInManifest(const NamedApp& app, const SecretTarget& target, const
     }
     if (!keys.empty()) {
         std::cerr
-            << "warning: a manifest has set " << namesWithCommas(keys)
+            << "warning: a manifest has set " << base::join(keys, ", ")
             << ", and its next `deploy` or `kubectl apply` overwrites this change: make it in "
                "that file too\n";
     }

@@ -64,11 +64,11 @@ void addUseInContainer(const Json& container, const std::string& secret, const s
             continue;
         }
         const auto name = base::textAt(source, "/prefix") + key;
-        const auto winner = variablesOfContainer(container, read)[name].source;
-        if (winner == "Secret " + secret || extendsVariable(container, name)) {
+        const auto winner = variablesOfContainer(container, read)[name];
+        if (winner.wholeSecret == secret || extendsVariable(container, name)) {
             use.gets = true;
-        } else if (!winner.empty()) {
-            use.otherSources.insert(winner);
+        } else if (!winner.source.empty()) {
+            use.otherSources.insert(winner.source);
         }
     }
 }

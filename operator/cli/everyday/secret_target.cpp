@@ -1,12 +1,14 @@
 #include "cli/everyday/secret_target.h"
 
 #include <algorithm>
+#include <format>
 #include <set>
 
 #include "api/fields.h"
 #include "api/labels.h"
 #include "api/object.h"
 #include "api/scalable_app.h"
+#include "base/text.h"
 #include "cli/adopt/tools.h"
 #include "cli/common/generated_names.h"
 #include "cli/common/pod_state.h"
@@ -54,19 +56,6 @@ bool refersToSecret(const Json& app, const char* pointer, const std::string& sec
     return plan::secretsOf(*part).contains(secret);
 }
 
-std::map<std::string, Json> processesOfBothReleases(kube::Client& client,
-                                                    const api::ScalableApp& app) {
-    auto out = processTemplates(app);
-    if (const auto serving = releaseServingInstead(client, app)) {
-        for (auto& [name, pod] : processTemplates(*serving)) {
-            if (name != "migration") {
-                out[name + " of the serving release"] = std::move(pod);
-            }
-        }
-    }
-    return out;
-}
-
 bool resemblesOneOf(const std::vector<std::string>& secrets, const std::string& name,
                     const std::string& app) {
     // The application's name is stripped, because that prefix would make all its Secrets look
@@ -87,8 +76,7 @@ base::Result<std::string> chooseSecret(const NamedApp& app, const std::vector<st
     // A Secret may be made before the manifest names it. A name that resembles one in use is more
     // likely a typing error, which would leave the old values in force.
     const bool isNew = !named.empty() && !refersToSecret(app.json, "/spec", named);
-    if (std::ranges::count(own, named) > 0 ||
-        (isNew && !resemblesOneOf(own, named, app.key.name)) ||
+    if (std::ranges::contains(own, named) || (isNew && !resemblesOneOf(own, named, app.key.name)) ||
         (!named.empty() && refersToSecret(app.json, "/spec/database", named))) {
         return named;
     }
@@ -98,12 +86,9 @@ base::Result<std::string> chooseSecret(const NamedApp& app, const std::vector<st
             " reads no Secret that this command may change: add `envFrom: [{secretRef: {name: " +
             app.key.name + "-env}}]` to its spec");
     }
-    std::string names;
-    for (const auto& one : own) {
-        names += " " + one;
-    }
-    return base::fail("--secret has to name one of the Secrets that " + app.key.name + " reads:" +
-                      names + (isNew ? " (give a new Secret a less similar name)" : ""));
+    return base::fail(std::format("--secret has to name one of the Secrets that {} reads: {}{}",
+                                  app.key.name, base::join(own, " "),
+                                  isNew ? " (give a new Secret a less similar name)" : ""));
 }
 
 base::Result<SecretTarget> secretOfApplication(const NamedApp& app, const std::string& named) {
@@ -118,20 +103,28 @@ base::Result<SecretTarget> secretOfApplication(const NamedApp& app, const std::s
     if (generated.contains(named)) {
         return base::fail(generatedSecretRefusal(named));
     }
-    auto processes = processesOfBothReleases(app.client, *parsed);
+    auto processes = processTemplates(*parsed);
     std::set<std::string> own;
     for (const auto& process : processes) {
-        // A Secret that only an earlier release reads is a candidate only if the user names it.
-        for (const auto& one : plan::secretsOf(process.second)) {
-            if (!generated.contains(one) && !holdsPassphrase(app.json, one) &&
-                (one == named || !process.first.ends_with(" release"))) {
-                own.insert(one);
+        own.merge(plan::secretsOf(process.second));
+    }
+    if (const auto serving = releaseServingInstead(app.client, *parsed)) {
+        auto earlier = processTemplates(*serving);
+        earlier.erase("migration");
+        for (auto& [name, pod] : earlier) {
+            // A Secret that only an earlier release reads is a candidate only if the user names it.
+            if (plan::secretsOf(pod).contains(named)) {
+                own.insert(named);
             }
+            processes[name + " of the serving release"] = std::move(pod);
         }
     }
+    std::erase_if(own, [&](const std::string& one) {
+        return generated.contains(one) || holdsPassphrase(app.json, one);
+    });
     const auto secret = chooseSecret(app, {own.begin(), own.end()}, named);
     if (!secret) {
-        return base::failWith(secret.error());
+        return std::unexpected(secret.error());
     }
     std::erase_if(processes, [&](const auto& process) {
         return !plan::secretsOf(process.second).contains(*secret);
@@ -140,10 +133,10 @@ base::Result<SecretTarget> secretOfApplication(const NamedApp& app, const std::s
     out.key = {app.key.namespace_, *secret};
     out.readers = std::move(processes);
     if (parsed->database && refersToSecret(app.json, "/spec/database", *secret)) {
-        out.warnings.push_back(
-            "the database reads this Secret, and is not restarted: kubectl scalableapp "
-            "restart " +
-            app.key.name + " --tier database -n " + app.key.namespace_);
+        out.otherReaders.push_back(
+            {"", std::format("the database reads this Secret, and is not restarted: kubectl "
+                             "scalableapp restart {} --tier database -n {}",
+                             app.key.name, app.key.namespace_)});
     }
     return out;
 }
@@ -172,17 +165,14 @@ base::Status checkOtherApplications(const NamedApp& app, SecretTarget& target) {
             return base::fail(passphraseRefusal(secret));
         }
         if (!isOwn) {
-            return base::fail(std::string("the Secret ")
-                                  .append(secret)
-                                  .append(" is used by ")
-                                  .append(name)
-                                  .append(", not by ")
-                                  .append(app.key.name)
-                                  .append(": name that application, or another Secret"));
+            return base::fail(std::format(
+                "the Secret {} is used by {}, not by {}: name that application, or another Secret",
+                secret, name, app.key.name));
         }
-        const auto restart = "kubectl scalableapp restart " + name + " -n " + app.key.namespace_;
-        target.warnings.push_back(
-            (name + " reads this Secret too, and is not restarted: ").append(restart));
+        target.otherReaders.push_back(
+            {name, std::format("{0} reads this Secret too, and is not restarted: kubectl "
+                               "scalableapp restart {0} -n {1}",
+                               name, app.key.namespace_)});
     }
     return {};
 }
@@ -217,7 +207,7 @@ base::Result<SecretTarget> findSecretTarget(const NamedApp& app, const std::stri
         return base::fail("Secret " + out->key.name + ": " + found.error().str());
     }
     if (const auto checked = checkOtherApplications(app, *out); !checked) {
-        return base::failWith(checked.error());
+        return std::unexpected(checked.error());
     }
     return out;
 }

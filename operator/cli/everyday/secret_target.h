@@ -12,14 +12,19 @@
 
 namespace cli {
 
+// A workload that may read the Secret and is not restarted.
+struct OtherReader {
+    std::string application;  // empty for the application's own database
+    std::string warning;
+};
+
 struct SecretTarget {
     kube::ObjectKey key;
     std::optional<base::Json> data;  // empty if the Secret does not exist yet
     // The pod templates that read the Secret, by process name. While the spec's release is held,
     // they include those of the serving release.
     std::map<std::string, base::Json> readers;
-    // Warnings about other workloads that may read the Secret and are not restarted.
-    std::vector<std::string> warnings;
+    std::vector<OtherReader> otherReaders;
     std::string writer = {};  // the controller or tool that writes the Secret, if any
 };
 

@@ -74,7 +74,7 @@ base::Result<EnvValues> readSecretValues(const std::string& file, const std::str
         input = typedValue(*input);
     }
     if (!input) {
-        return base::failWith(input.error());
+        return std::unexpected(input.error());
     }
     auto out = key.empty() ? parseEnvFile(*input) : EnvValues{{key, {.text = *input}}};
     // Empty input is refused, because it usually comes from an unset CI variable.

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "base/lower_case.h"
+#include "base/text.h"
 #include "cli/common/yaml.h"
 #include "plan/common/plain_headers.h"
 #include "plan/common/served_bucket.h"

@@ -8,7 +8,7 @@ namespace {
 constexpr std::chrono::seconds kStaleAfter{4 * kSecondsBetweenReadings};
 
 // Whether the counters were reset, as after a server restart or the promotion of a standby.
-bool startsAnew(const Values& before, const Values& next) {
+bool countersWereReset(const Values& before, const Values& next) {
     return std::ranges::any_of(next, [&](const auto& value) {
         const auto old = before.find(value.first);
         return value.first.ends_with("_total") &&
@@ -19,7 +19,7 @@ bool startsAnew(const Values& before, const Values& next) {
 }  // namespace
 
 void History::add(Time at, Values values) {
-    if (!readings_.empty() && startsAnew(readings_.back().values, values)) {
+    if (!readings_.empty() && countersWereReset(readings_.back().values, values)) {
         readings_.clear();
     }
     readings_.push_back({at, std::move(values)});

@@ -1,13 +1,11 @@
 #include "cli/load/load.h"
 
 #include <algorithm>
-#include <array>
 #include <cmath>
-#include <cstdio>
+#include <format>
 
 #include "api/labels.h"
 #include "api/pod.h"
-#include "api/pooler.h"
 #include "base/quantity.h"
 #include "cli/common/pod_state.h"
 #include "plan/cache/sets.h"
@@ -88,10 +86,8 @@ std::optional<double> proxyCpuShareOf(const std::string& tier, const base::Json&
 
 // Returns how many transactions PostgreSQL counts for each of the application's. In `Transaction`
 // mode, the pooler follows each transaction with a reset, which counts too.
-int countsPerTransaction(const base::Json& status) {
-    const bool doubled = base::boolAt(status, "/pooler/bound") == true &&
-                         base::viewAt(status, "/pooler/mode") == api::kTransactionMode;
-    return doubled ? 2 : 1;
+int countsPerTransaction(const api::PoolerStatus& pooler) {
+    return pooler.bound == true && pooler.mode == api::PoolMode::Transaction ? 2 : 1;
 }
 
 }  // namespace
@@ -126,7 +122,7 @@ std::optional<double> quantityAt(const base::Json& object, const std::string& po
     return quantity ? std::optional(static_cast<double>(quantity->nanos()) / 1e9) : std::nullopt;
 }
 
-PodLoad podLoadOf(const base::Json& app, const base::Json& pod, const Usage& usage) {
+PodLoad podLoadOf(const api::AppStatus& status, const base::Json& pod, const Usage& usage) {
     const auto& main = api::mainContainer(pod);
     PodLoad out{.name = base::textAt(pod, "/metadata/name"),
                 .tier = labelOf(pod, api::kTierLabel),
@@ -136,9 +132,7 @@ PodLoad podLoadOf(const base::Json& app, const base::Json& pod, const Usage& usa
                 .cpuRequest = quantityAt(main, "/resources/requests/cpu"),
                 .cpuLimit = quantityAt(main, "/resources/limits/cpu")};
     // The primary is taken from the status, because a primary on a lost node keeps its role label.
-    for (const auto& set : base::arrayAt(app, "/status/sets")) {
-        out.primary = out.primary || base::textAt(set, "/primary") == out.name;
-    }
+    out.primary = std::ranges::contains(status.sets, out.name, &api::SetStatus::primary);
     if (const auto found = usage.ofPod.find(out.name); found != usage.ofPod.end()) {
         out.proxyCpuShare = proxyCpuShareOf(out.tier, pod, found->second);
         for (const auto& container : base::arrayAt(found->second, "/containers")) {
@@ -189,17 +183,17 @@ std::optional<double> average(const Pods& pods, std::optional<double> PodLoad::*
     return shareOf(sum, count);
 }
 
-std::optional<double> transactionRate(const base::Json& status, const Pods& members) {
-    return shareOf(perSecond(members, kTransactions), countsPerTransaction(status));
+std::optional<double> transactionRate(const api::AppStatus& status, const Pods& members) {
+    return shareOf(perSecond(members, kTransactions), countsPerTransaction(*status.pooler));
 }
 
-void correctShardRates(base::Json& status) {
-    if (base::at(status, "/sharding/shards") == nullptr) {
+void correctShardRates(api::AppStatus& status) {
+    if (!status.sharding) {
         return;
     }
-    for (auto& shard : status["sharding"]["shards"]) {
-        if (const auto counted = base::intAt(shard, "/transactionsPerSecond")) {
-            shard["transactionsPerSecond"] = *counted / countsPerTransaction(status);
+    for (auto& shard : status.sharding.edit().shards) {
+        if (shard.transactionsPerSecond) {
+            *shard.transactionsPerSecond /= countsPerTransaction(*status.pooler);
         }
     }
 }
@@ -233,10 +227,8 @@ std::optional<double> memoryShare(const PodLoad& redis) {
 }
 
 std::string numberText(double value) {
-    std::array<char, 32> text{};
     const bool whole = std::abs(value) >= 10 || std::abs(value - std::round(value)) < 0.05;
-    std::snprintf(text.data(), text.size(), whole ? "%.0f" : "%.1f", value);
-    return text.data();
+    return std::format("{:.{}f}", value, whole ? 0 : 1);
 }
 
 std::string percentText(double share) {

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "api/status/app.h"
 #include "base/json.h"
 #include "cli/load/history.h"
 
@@ -58,7 +59,7 @@ struct Usage {
     std::map<std::string, double> cpuShareOfNode = {};
 };
 
-PodLoad podLoadOf(const base::Json& app, const base::Json& pod, const Usage& usage);
+PodLoad podLoadOf(const api::AppStatus& status, const base::Json& pod, const Usage& usage);
 
 // Returns the Kubernetes quantity at the JSON pointer as a number.
 std::optional<double> quantityAt(const base::Json& object, const std::string& pointer);
@@ -74,10 +75,9 @@ std::optional<double> meanValue(const Pods& pods, const std::string& name);
 std::optional<double> average(const Pods& pods, std::optional<double> PodLoad::*figure);
 
 // Returns the transactions per second of database members, without those that the pooler adds.
-// `status` is the ScalableApp's status.
-std::optional<double> transactionRate(const base::Json& status, const Pods& members);
+std::optional<double> transactionRate(const api::AppStatus& status, const Pods& members);
 // Removes the pooler's added transactions from the rates in `status.sharding.shards`.
-void correctShardRates(base::Json& status);
+void correctShardRates(api::AppStatus& status);
 // Returns the highest share of its connection limit that any of the pods uses.
 std::optional<double> connectionShare(const Pods& pods);
 // Returns the share of cache lookups that hit. Empty if there were no lookups.

@@ -16,15 +16,15 @@ constexpr std::chrono::seconds kBetweenNodeReadings{15};
 LoadReader::LoadReader(const Session& session, const Globals& globals, std::chrono::seconds window)
     : client_(*session.client), kubectl_(Kubectl::find(globals, session)), window_(window) {}
 
-Load LoadReader::read(const AppStatus& status) {
+Load LoadReader::read(const AppSnapshot& snapshot) {
     Load out;
-    const auto usage = readUsage(status, out);
+    const auto usage = readUsage(snapshot, out);
     auto before = std::exchange(meterByPodUid_, {});
-    for (const auto& pod : status.pods) {
+    for (const auto& pod : snapshot.pods) {
         if (base::textAt(pod, "/status/phase") != "Running") {
             continue;
         }
-        auto& load = out.pods.emplace_back(podLoadOf(status.app, pod, usage));
+        auto& load = out.pods.emplace_back(podLoadOf(snapshot.view.status, pod, usage));
         const auto uid = base::textAt(pod, "/metadata/uid");
         auto source = load.ready ? sourceOf(pod) : std::nullopt;
         if (!source) {
@@ -49,10 +49,10 @@ Load LoadReader::read(const AppStatus& status) {
     return out;
 }
 
-Usage LoadReader::readUsage(const AppStatus& status, Load& load) {
+Usage LoadReader::readUsage(const AppSnapshot& snapshot, Load& load) {
     Usage out;
-    const auto selector = std::string(api::kAppLabel) + "=" + status.view.name;
-    const auto text = client_.getRaw(kMetricsApi + "/namespaces/" + status.view.namespace_ +
+    const auto selector = std::string(api::kAppLabel) + "=" + snapshot.view.name;
+    const auto text = client_.getRaw(kMetricsApi + "/namespaces/" + snapshot.view.namespace_ +
                                          "/pods?labelSelector=" + kube::percentEncode(selector),
                                      {});
     if (!text) {

@@ -21,10 +21,10 @@ class LoadReader {
     // Rates are averages over `window`.
     LoadReader(const Session& session, const Globals& globals, std::chrono::seconds window);
 
-    Load read(const AppStatus& status);
+    Load read(const AppSnapshot& snapshot);
 
   private:
-    Usage readUsage(const AppStatus& status, Load& load);
+    Usage readUsage(const AppSnapshot& snapshot, Load& load);
     void readNodes(Usage& usage);
 
     kube::Client& client_;

@@ -6,7 +6,6 @@
 #include "base/redact.h"
 #include "base/text.h"
 #include "cli/common/tunnel.h"
-#include "kube/encoding.h"
 #include "kube/transport.h"
 #include "plan/common/proxy_usage.h"
 
@@ -124,8 +123,8 @@ void Meter::record(std::string_view text, Values more) {
 }
 
 void Meter::fail(std::string_view why) {
-    why = kube::trim(why);
-    const auto line = base::withoutPasswords(why.substr(0, why.find('\n')));
+    const auto text = base::trimmed(why);
+    const auto line = base::withoutPasswords(text.substr(0, text.find('\n')));
     const std::lock_guard lock(mutex_);
     problem_ = line.empty() ? "no answer" : base::oneLine(base::cutUtf8(line, kMostProblemBytes));
 }

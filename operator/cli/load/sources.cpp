@@ -7,10 +7,10 @@
 #include "api/pod.h"
 #include "base/decimal.h"
 #include "base/json.h"
+#include "base/text.h"
 #include "cli/common/pod_state.h"
 #include "cli/common/redis_login.h"
 #include "cli/load/embedded.h"
-#include "kube/encoding.h"
 #include "plan/cache/clients.h"
 #include "plan/cache/sets.h"
 #include "plan/cdn/groups.h"
@@ -33,16 +33,14 @@ constexpr int kReadingsPerCommand = 30;
 // Parses the lines that consist of a name, `separator` and a number into a map from name to number.
 Values numbersIn(std::string_view text, char separator) {
     Values out;
-    while (!text.empty()) {
-        const size_t end = std::min(text.find('\n'), text.size());
-        const auto line = kube::trim(text.substr(0, end));
-        text.remove_prefix(std::min(end + 1, text.size()));
+    for (const auto& raw : base::split(text, "\n")) {
+        const auto line = base::trimmed(raw);
         const size_t at = line.rfind(separator);
-        if (at == std::string_view::npos || line.starts_with('#')) {
+        if (at == std::string::npos || line.starts_with('#')) {
             continue;
         }
         if (const auto value = base::decimalNumber(line.substr(at + 1))) {
-            out[std::string(line.substr(0, at))] = *value;
+            out[line.substr(0, at)] = *value;
         }
     }
     return out;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <format>
 #include <vector>
 
 #include "base/text.h"
@@ -38,11 +39,7 @@ bool isWordByte(char c) {
 }
 
 bool isListed(std::string_view word, std::string_view list) {
-    std::string lower = " ";
-    for (const char c : word) {
-        lower += static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-    }
-    return list.find(lower + " ") != kEnd;
+    return list.contains(base::lowerCase(std::format(" {} ", word)));
 }
 
 size_t lengthWhile(std::string_view sql, size_t from, bool (*belongs)(char)) {

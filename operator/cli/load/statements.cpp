@@ -1,11 +1,12 @@
 #include "cli/load/statements.h"
 
 #include <algorithm>
-#include <sstream>
+#include <format>
 #include <tuple>
 
 #include "api/pod.h"
 #include "base/redact.h"
+#include "base/text.h"
 #include "cli/common/pod_state.h"
 #include "cli/load/embedded.h"
 #include "cli/load/load_reader.h"
@@ -17,7 +18,7 @@ namespace cli::load {
 namespace {
 
 constexpr size_t kMostListed = 5;
-constexpr int64_t kMostLooks = 60;
+constexpr int64_t kMaxLockSamples = 60;
 
 double numberAt(const base::Json& line, const char* pointer) {
     const auto* value = base::at(line, pointer);
@@ -80,16 +81,15 @@ std::string whyNoStatements(const base::Json& line, const std::string& kubectl) 
 }  // namespace
 
 std::string poolingObstacle(const Statements& statements) {
-    std::string out;
-    for (const auto& [feature, calls] : statements.sessionFeatures) {
-        out += out.empty() ? "transaction pooling would break the application's " : " and ";
-        out += feature + " (" + std::to_string(calls) + (calls == 1 ? " call)" : " calls)");
-    }
-    return out;
+    const auto uses = base::join(statements.sessionFeatures, " and ", [](const auto& use) {
+        return std::format("{} ({} {})", use.first, use.second, use.second == 1 ? "call" : "calls");
+    });
+    return uses.empty() ? "" : "transaction pooling would break the application's " + uses;
 }
 
 Words statementsCommand(std::chrono::seconds time) {
-    const int64_t pause = std::max<int64_t>(1, (time.count() + kMostLooks - 1) / kMostLooks);
+    const int64_t pause =
+        std::max<int64_t>(1, (time.count() + kMaxLockSamples - 1) / kMaxLockSamples);
     return {"/bin/sh",
             "-c",
             std::string(kLoadStatementsSh),
@@ -104,16 +104,15 @@ Statements statementsOf(const std::map<std::string, base::Result<std::string>>& 
     StatementTally tally;
     for (const auto& [pod, output] : outputs) {
         if (!output) {
-            // The error is the output's first line. If that line is JSON, the script had already
-            // started.
+            // The error has the first line that kubectl or psql printed. If that line is a row of
+            // JSON, the script had started, and the row may contain a password.
             const auto& why = output.error().message;
             out.problem = !why.contains("{\"")
                               ? base::withoutPasswords(why)
                               : pod + ": the connection ended during the measurement";
             continue;
         }
-        std::istringstream lines(*output);
-        for (std::string text; std::getline(lines, text);) {
+        for (const auto& text : base::split(*output, "\n")) {
             const auto line = base::parseJson(text);
             if (line && base::boolAt(*line, "/readable") == false) {
                 out.problem = whyNoStatements(*line, kubectl);

@@ -1,6 +1,7 @@
 #include "cli/page/figures.h"
 
 #include <algorithm>
+#include <format>
 
 #include "cli/advice/checks.h"
 #include "plan/cache/sets.h"
@@ -48,13 +49,11 @@ struct Figures {
     }
 };
 
-void addCanaryFigures(const base::Json& app, Figures& out) {
-    for (const std::string side : {"new", "old"}) {
-        if (base::at(app, "/status/canary/" + side) != nullptr) {
-            const auto counts = plan::visitorCountsAt(app, "/status/canary/" + side);
-            out.add(std::to_string(counts.failed) + " of " + std::to_string(counts.visitors),
-                    "visitors failed, " + side + " release", side == "new" && counts.failed > 0);
-        }
+void addVisitorFigure(const api::Part<api::VisitorCounts>& counts, bool isNew, Figures& out) {
+    if (counts) {
+        out.add(std::format("{} of {}", counts->failed, counts->visitors),
+                std::format("visitors failed, {} release", isNew ? "new" : "old"),
+                isNew && counts->failed > 0);
     }
 }
 
@@ -69,20 +68,14 @@ void addWebFigures(const Pods& balancers, Figures& out) {
     }
 }
 
-Figure transactionsOfMembers(const base::Json& app, const Pods& members) {
-    const auto* status = base::at(app, "/status");
-    return status == nullptr ? load::perSecond(members, load::kTransactions)
-                             : load::transactionRate(*status, members);
-}
-
 void addClientFigure(const Pods& pods, Figures& out) {
     out.number(load::lastValue(pods, load::kConnections), "clients",
                load::connectionShare(pods) >= advice::kDue ||
                    load::lastValue(pods, load::kNearlyFull) > 0.0);
 }
 
-void addDatabaseFigures(const base::Json& app, const Pods& members, Figures& out) {
-    const auto rate = transactionsOfMembers(app, members);
+void addDatabaseFigures(const api::AppStatus& status, const Pods& members, Figures& out) {
+    const auto rate = load::transactionRate(status, members);
     out.number(rate, "transactions/s");
     // Writes are capped at the transaction rate, which PostgreSQL publishes up to ten seconds
     // later.
@@ -134,8 +127,8 @@ void addQueueFigures(const base::Json& app, const Pods& brokers, Figures& out) {
 
 }  // namespace
 
-base::Json tierFigures(const base::Json& app, const load::Load& load, const std::string& tier,
-                       const Pods& pods) {
+base::Json tierFigures(const base::Json& app, const api::AppStatus& status, const load::Load& load,
+                       const std::string& tier, const Pods& pods) {
     Figures out;
     if (tier == plan::kEdgeTier) {
         out.number(load::perSecond(pods, load::kRequests), "requests/s");
@@ -150,7 +143,8 @@ base::Json tierFigures(const base::Json& app, const load::Load& load, const std:
     } else if (tier == plan::kWebTier) {
         addWebFigures(load.select(plan::kBalancerTier), out);
     } else if (tier == plan::kCanaryTier) {
-        addCanaryFigures(app, out);
+        addVisitorFigure(status.canary->ofNew, true, out);
+        addVisitorFigure(status.canary->ofOld, false, out);
     } else if (tier == plan::kCacheTier) {
         addRedisFigures(pods, out);
         addClientFigure(pods, out);
@@ -160,7 +154,7 @@ base::Json tierFigures(const base::Json& app, const load::Load& load, const std:
         const auto waiting = load::lastValue(pods, load::kWaiting);
         out.number(waiting, "waiting", waiting > 0.0);
     } else if (tier == plan::kDatabaseTier || tier == plan::kShardingTier) {
-        addDatabaseFigures(app, pods, out);
+        addDatabaseFigures(status, pods, out);
     } else if (tier == plan::kQueueTier) {
         addQueueFigures(app, pods, out);
     }
@@ -172,11 +166,11 @@ base::Json tierFigures(const base::Json& app, const load::Load& load, const std:
     return out.list;
 }
 
-base::Json podFigures(const base::Json& app, const load::PodLoad& pod) {
+base::Json podFigures(const api::AppStatus& status, const load::PodLoad& pod) {
     Figures out;
     out.number(load::perSecond({&pod}, load::kRequests), "requests/s");
     out.number(pod.tier == plan::kPoolerTier ? load::perSecond({&pod}, load::kTransactions)
-                                             : transactionsOfMembers(app, {&pod}),
+                                             : load::transactionRate(status, {&pod}),
                "transactions/s");
     out.share(load::connectionShare({&pod}), "of its connections", advice::kDue);
     out.number(load::lastValue({&pod}, load::kLagSeconds), "s lag");

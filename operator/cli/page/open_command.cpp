@@ -4,6 +4,7 @@
 
 #include "api/labels.h"
 #include "chaos/model/kinds.h"
+#include "chaos/model/status.h"
 #include "cli/common/interrupt.h"
 #include "cli/common/lookup.h"
 #include "cli/load/load_reader.h"
@@ -22,18 +23,21 @@ class ActivityReader {
   public:
     explicit ActivityReader(kube::Client& client) : client_(client) {}
 
-    Activity read(const AppStatus& status) {
+    Activity read(const AppSnapshot& seen) {
         static const kube::ResourceType kEvents{"", "v1", "events", "Event", true};
-        const auto& namespace_ = status.view.namespace_;
+        const auto& namespace_ = seen.view.namespace_;
         Activity out;
-        const auto uid = base::textAt(status.app, "/metadata/uid");
+        const auto uid = base::textAt(seen.app, "/metadata/uid");
         out.events =
-            list(kEvents, {.namespace_ = namespace_, .fieldSelector = "involvedObject.uid=" + uid});
+            listAsJson(client_, kEvents,
+                       {.namespace_ = namespace_, .fieldSelector = "involvedObject.uid=" + uid})
+                .value_or({});
         // Finished runs are large and many, so only those that were active during this session are
         // read.
-        out.chaosRuns =
-            list(chaos::kChaosRuns, {.namespace_ = namespace_,
-                                     .labelSelector = api::kChaosLabel + ("=" + status.view.name)});
+        out.chaosRuns = listAsJson(client_, chaos::kChaosRuns,
+                                   {.namespace_ = namespace_,
+                                    .labelSelector = api::kChaosLabel + ("=" + seen.view.name)})
+                            .value_or({});
         auto ended = std::exchange(running_, {});
         for (const auto& run : out.chaosRuns) {
             const auto name = base::textAt(run, "/metadata/name");
@@ -42,26 +46,16 @@ class ActivityReader {
         }
         for (const auto& name : ended) {
             const auto run = client_.get(chaos::kChaosRuns, {namespace_, name}, {});
-            if (run && !base::textAt((*run)->json(), "/status/verdict").empty()) {
+            if (run && api::statusIn<chaos::run::Status>((*run)->json()).verdict) {
                 finished_.insert(finished_.begin(), (*run)->json());
             }
         }
         finished_.resize(std::min(finished_.size(), kMostFinishedRuns));
-        out.chaosRuns.insert(out.chaosRuns.end(), finished_.begin(), finished_.end());
+        out.chaosRuns.append_range(finished_);
         return out;
     }
 
   private:
-    std::vector<base::Json> list(const kube::ResourceType& type, const kube::ListOptions& options) {
-        std::vector<base::Json> out;
-        if (const auto found = client_.list(type, options, {})) {
-            for (const auto& item : found->items) {
-                out.push_back(item->json());
-            }
-        }
-        return out;
-    }
-
     kube::Client& client_;
     std::set<std::string> running_;
     std::vector<base::Json> finished_;

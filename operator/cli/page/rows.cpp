@@ -1,6 +1,7 @@
 #include "cli/page/rows.h"
 
 #include <algorithm>
+#include <format>
 #include <map>
 
 #include "api/labels.h"
@@ -25,9 +26,9 @@ struct Row : plan::TierRow {
     std::string id() const { return set.empty() ? tier : tier + "/" + set; }
 };
 
-std::string shardsOn(const Json& app, const std::string& cluster) {
+std::string shardsOn(const api::AppStatus& status, const std::string& cluster) {
     std::vector<std::string> names;
-    for (const auto& shard : plan::shardMapOf(app.value("status", Json::object()))) {
+    for (const auto& shard : status.sharding->shards) {
         if (shard.cluster && std::to_string(*shard.cluster) == cluster) {
             names.push_back(shard.name);
         }
@@ -35,12 +36,12 @@ std::string shardsOn(const Json& app, const std::string& cluster) {
     return names.empty() ? "" : ": " + plan::someNames(names);
 }
 
-std::string regionStateOf(const Json& app, const std::string& cluster) {
-    for (const auto& one : base::arrayAt(app, "/status/geo/clusters")) {
-        if (std::to_string(base::intAt(one, "/number").value_or(0)) == cluster) {
-            return " (" + base::textAt(one, "/state", "Unknown") +
-                   (base::boolAt(one, "/inSync") == true ? ", regions in sync)"
-                                                         : ", regions not in sync)");
+std::string regionStateOf(const api::AppStatus& status, const std::string& cluster) {
+    for (const auto& one : status.geo->clusters) {
+        if (std::to_string(one.number) == cluster) {
+            return std::format(" ({}, regions {}in sync)",
+                               one.state ? api::word(one.state) : "Unknown",
+                               one.inSync ? "" : "not ");
         }
     }
     return "";
@@ -55,7 +56,8 @@ std::string parentOf(const plan::TierDiagram& diagram, const std::vector<Row>& e
     return "";
 }
 
-std::vector<Row> pathOf(const Json& app, const std::vector<plan::Tier>& tiers) {
+std::vector<Row> pathOf(const Json& app, const api::AppStatus& status,
+                        const std::vector<plan::Tier>& tiers) {
     std::multimap<int, std::pair<const plan::Tier*, const plan::TierDiagram*>> ranked;
     for (const auto& tier : tiers) {
         if (tier.diagram) {
@@ -66,32 +68,30 @@ std::vector<Row> pathOf(const Json& app, const std::vector<plan::Tier>& tiers) {
     for (const auto& entry : ranked) {
         const auto [tier, diagram] = entry.second;
         const auto parent = parentOf(*diagram, out);
-        for (auto& row : diagram->rows(app)) {
-            row.engine += regionStateOf(app, row.cluster) + shardsOn(app, row.cluster);
+        for (auto& row : diagram->rows(app, status)) {
+            row.engine += regionStateOf(status, row.cluster) + shardsOn(status, row.cluster);
             out.push_back({std::move(row), tier->name, tier->condition, parent});
         }
     }
     return out;
 }
 
-const Json* setOf(const Json& app, const Row& row) {
-    for (const auto& set : base::arrayAt(app, "/status/sets")) {
-        if (base::textAt(set, "/tier") == row.tier &&
-            (row.set.empty() || base::textAt(set, "/id") == row.set)) {
+const api::SetStatus* setOf(const api::AppStatus& status, const Row& row) {
+    for (const auto& set : status.sets) {
+        if (set.tier == row.tier && (row.set.empty() || set.id == row.set)) {
             return &set;
         }
     }
     return nullptr;
 }
 
-bool isComplete(const Json& set) {
-    return !base::textAt(set, "/primary").empty() &&
-           base::intAt(set, "/ready") >= base::intAt(set, "/size");
+bool isComplete(const api::SetStatus& set) {
+    return !set.primary.empty() && set.ready >= set.size;
 }
 
-bool hasIncompleteSet(const Json& app, const std::string& tier) {
-    return std::ranges::any_of(base::arrayAt(app, "/status/sets"), [&](const Json& set) {
-        return base::textAt(set, "/tier") == tier && !isComplete(set);
+bool hasIncompleteSet(const api::AppStatus& status, const std::string& tier) {
+    return std::ranges::any_of(status.sets, [&](const api::SetStatus& set) {
+        return set.tier == tier && !isComplete(set);
     });
 }
 
@@ -102,9 +102,9 @@ bool isPodOf(const Json& pod, const Row& row) {
            api::controllerOf(pod).kind != "Job";
 }
 
-Json podOf(const AppStatus& status, const Json& pod, const std::string& primary,
+Json podOf(const AppSnapshot& seen, const Json& pod, const std::string& primary,
            const load::Load& load) {
-    const auto& view = status.view;
+    const auto& view = seen.view;
     const auto name = base::textAt(pod, "/metadata/name");
     const auto& shown = *std::ranges::find(view.pods, name, &PodRow::name);
     const auto measured = std::ranges::find(load.pods, name, &load::PodLoad::name);
@@ -119,36 +119,35 @@ Json podOf(const AppStatus& status, const Json& pod, const std::string& primary,
             {"state", !shown.ready && shown.state == "Running" ? "Not ready" : shown.state},
             {"restarts", shown.restarts},
             {"figures",
-             measured == load.pods.end() ? Json::array() : podFigures(status.app, *measured)},
+             measured == load.pods.end() ? Json::array() : podFigures(view.status, *measured)},
             {"remedy", shown.ready ? "" : remedy},
             {"command", "kubectl describe pod " + name + " -n " + view.namespace_}};
 }
 
-Json rowOf(const AppStatus& status, const Row& row, const load::Load& load) {
-    const auto& view = status.view;
-    const auto* set = setOf(status.app, row);
+Json rowOf(const AppSnapshot& seen, const Row& row, const load::Load& load) {
+    const auto& view = seen.view;
+    const auto* set = setOf(view.status, row);
     const bool needsPrimary = set != nullptr && row.hasPrimary;
-    const auto primary = needsPrimary ? base::textAt(*set, "/primary") : "";
+    const auto primary = needsPrimary ? set->primary : "";
     auto pods = Json::array();
     int64_t ready = 0;
     bool primaryServes = false;
-    for (const auto& pod : status.pods) {
+    for (const auto& pod : seen.pods) {
         if (isPodOf(pod, row)) {
-            pods.push_back(podOf(status, pod, primary, load));
+            pods.push_back(podOf(seen, pod, primary, load));
             primaryServes |= pods.back()["primary"] == true && api::isReadyPod(pod);
             ready += api::isReadyPod(pod) ? 1 : 0;
         }
     }
     const auto wanted = std::max(
-        ready, set != nullptr
-                   ? base::intAt(*set, "/size").value_or(0)
-                   : base::intAt(status.app, "/status/" + row.tier + "/replicas").value_or(0));
+        ready, set != nullptr ? set->size : view.status.podCounts()[row.tier].replicas.value_or(0));
     const auto hop = std::ranges::find(view.path, row.tier, &Hop::tier);
-    const auto* condition = api::findCondition(
-        view.conditions, hop != view.path.end() ? hop->condition : std::string(row.condition));
+    const auto* condition =
+        api::findCondition(view.status.conditions,
+                           hop != view.path.end() ? hop->condition : std::string(row.condition));
     // One condition covers all sets of a tier, so a complete set is not blamed for another one.
     const bool excused =
-        set != nullptr && isComplete(*set) && hasIncompleteSet(status.app, row.tier);
+        set != nullptr && isComplete(*set) && hasIncompleteSet(view.status, row.tier);
     const bool fails = !excused && hop != view.path.end() && !hop->works;
     const bool waits = !excused && condition != nullptr && condition->type == row.condition &&
                        condition->status != api::kTrue;
@@ -161,6 +160,14 @@ Json rowOf(const AppStatus& status, const Row& row, const load::Load& load) {
     }
     const bool explains = condition != nullptr && (fails || waits);
     const auto missing = load.notMeasured.find(row.tier);
+    const auto remedy = !explains
+                            ? ""
+                            : remedyFor(condition->reason,
+                                        {.namespace_ = view.namespace_,
+                                         .app = view.name,
+                                         .tier = row.tier,
+                                         .cause = causeOfTier(view.status, row.tier, *condition)});
+    const auto measured = load.select(row.tier, row.set);
     return {{"id", row.id()},
             {"parent", row.parent},
             {"title", row.title},
@@ -169,26 +176,21 @@ Json rowOf(const AppStatus& status, const Row& row, const load::Load& load) {
             {"ready", ready},
             {"wanted", wanted},
             {"noPrimary", noPrimary},
-            {"figures", tierFigures(status.app, load, row.tier, load.select(row.tier, row.set))},
+            {"figures", tierFigures(seen.app, view.status, load, row.tier, measured)},
             {"pods", std::move(pods)},
             {"message", condition == nullptr ? "" : condition->message},
-            {"remedy", explains ? remedyFor(condition->reason,
-                                            {.namespace_ = view.namespace_,
-                                             .app = view.name,
-                                             .tier = row.tier,
-                                             .told = causeOfTier(status.app, row.tier, *condition)})
-                                : ""},
+            {"remedy", remedy},
             {"notMeasured", missing == load.notMeasured.end() ? "" : missing->second},
-            {"command", "kubectl scalableapp logs " + view.name + " -n " + view.namespace_ +
-                            " --tier " + row.tier}};
+            {"command", std::format("kubectl scalableapp logs {} -n {} --tier {}", view.name,
+                                    view.namespace_, row.tier)}};
 }
 
 }  // namespace
 
-Json rowsOf(const AppStatus& status, const load::Load& load, const std::vector<plan::Tier>& tiers) {
+Json rowsOf(const AppSnapshot& seen, const load::Load& load, const std::vector<plan::Tier>& tiers) {
     auto out = Json::array();
-    for (const auto& row : pathOf(status.app, tiers)) {
-        out.push_back(rowOf(status, row, load));
+    for (const auto& row : pathOf(seen.app, seen.view.status, tiers)) {
+        out.push_back(rowOf(seen, row, load));
     }
     return out;
 }

@@ -9,7 +9,7 @@
 namespace cli::page {
 
 // Returns the rows in the order of a request. A row's `parent` is the row that sends it traffic.
-base::Json rowsOf(const AppStatus& status, const load::Load& load,
+base::Json rowsOf(const AppSnapshot& seen, const load::Load& load,
                   const std::vector<plan::Tier>& tiers = plan::tiers());
 
 }  // namespace cli::page

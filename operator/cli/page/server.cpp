@@ -5,7 +5,7 @@
 #include <array>
 
 #include "base/json.h"
-#include "base/lower_case.h"
+#include "base/text.h"
 #include "cli/page/embedded.h"
 
 namespace cli::page {

@@ -1,9 +1,12 @@
 #include "cli/page/state.h"
 
 #include <algorithm>
+#include <format>
 #include <set>
 
+#include "chaos/model/status.h"
 #include "chaos/report/findings.h"
+#include "chaos/report/report.h"
 #include "cli/page/rows.h"
 #include "cli/status/out_of_date.h"
 
@@ -28,7 +31,7 @@ Json zonesOf(const Json& app, const Json& rows) {
         }
     }
     const bool somePodHasNone = seen.erase("") > 0;
-    std::erase_if(seen, [&](const auto& name) { return std::ranges::count(names, name) > 0; });
+    std::erase_if(seen, [&](const auto& name) { return std::ranges::contains(names, name); });
     names.insert(names.end(), seen.begin(), seen.end());
     if (somePodHasNone || names.empty()) {
         names.emplace_back();
@@ -37,33 +40,30 @@ Json zonesOf(const Json& app, const Json& rows) {
 }
 
 // Operations, shard moves and chaos runs that are under way.
-Json inProgress(const Json& app, const Activity& activity) {
+Json inProgress(const api::AppStatus& status, const Activity& activity) {
     auto out = Json::array();
     const auto add = [&](const std::string& title, const std::string& text) {
         out.push_back({{"title", title}, {"text", text}});
     };
     for (const auto& run : activity.chaosRuns) {
-        const auto& timeline = base::arrayAt(run, "/status/timeline");
-        if (textAt(run, "/status/verdict").empty()) {
-            add("Chaos run " + textAt(run, "/metadata/name") + ": " +
-                    textAt(run, "/spec/fault/type") + ", " + textAt(run, "/status/phase"),
-                timeline.empty() ? "" : textAt(timeline.back(), "/what"));
+        if (const auto progress = api::statusIn<chaos::run::Status>(run); !progress.verdict) {
+            add(std::format("Chaos run {}: {}, {}", textAt(run, "/metadata/name"),
+                            textAt(run, "/spec/fault/type"), api::word(progress.phase)),
+                progress.timeline.empty() ? "" : progress.timeline.back().what);
         }
     }
-    for (const auto& operation : base::arrayAt(app, "/status/operations")) {
-        const auto kind = textAt(operation, "/kind");
-        const auto set = textAt(operation, "/set");
+    for (const auto& operation : status.operations) {
         // Shard moves are added below, from `status.sharding.move`, which every operator version
         // writes.
-        if (const auto step = textAt(operation, "/step");
-            step != "Succeeded" && step != "Failed" && kind != "Move" && kind != "Split") {
-            add(textAt(operation, "/kind") + " of " + set.substr(0, set.find('/')) + ": " + step,
-                textAt(operation, "/message"));
+        if (operation.running() && operation.kind != api::OperationKind::Move &&
+            operation.kind != api::OperationKind::Split) {
+            add(std::format("{} of {}: {}", api::word(operation.kind),
+                            operation.set.substr(0, operation.set.find('/')), operation.step),
+                operation.message);
         }
     }
-    if (const auto to = base::intAt(app, "/status/sharding/move/to")) {
-        add(textAt(app, "/status/sharding/move/name") + " moves to cluster " + std::to_string(*to),
-            textAt(app, "/status/sharding/move/step"));
+    if (const auto& move = status.sharding->move) {
+        add(std::format("{} moves to cluster {}", move->name, move->to), api::word(move->step));
     }
     return out;
 }
@@ -81,14 +81,14 @@ Json recent(const Activity& activity) {
             textAt(event, "/type") == "Warning");
     }
     for (const auto& run : activity.chaosRuns) {
-        if (const auto verdict = textAt(run, "/status/verdict"); !verdict.empty()) {
-            auto notes = Json::object();
-            chaos::report::putFindingsAndCaveats(run, notes);
-            add(textAt(run, "/status/completedAt"),
-                "Chaos run " + textAt(run, "/metadata/name") + ": " + verdict +
-                    (notes.contains("findings") ? ", with findings" : ""),
-                textAt(run, "/status/reasons/0") + chaos::report::notesAfterVerdict(notes),
-                verdict != "Resilient");
+        if (const auto status = api::statusIn<chaos::run::Status>(run); status.verdict) {
+            add(status.completedAt ? base::formatMicroTime(*status.completedAt) : "",
+                std::format("Chaos run {}: {}{}", textAt(run, "/metadata/name"),
+                            api::word(status.verdict),
+                            status.findings.empty() ? "" : ", with findings"),
+                status.firstReason() + chaos::report::notesAfterVerdict(
+                                           status.findings, chaos::report::caveatsOf(run, status)),
+                status.verdict != chaos::run::Verdict::Resilient);
         }
     }
     std::ranges::stable_sort(out, std::greater(),
@@ -106,15 +106,14 @@ Json recent(const Activity& activity) {
     return out;
 }
 
-Json backupsOf(const AppStatus& status) {
+Json backupsOf(const api::AppStatus& status) {
     auto out = Json::array();
-    if (const auto latest = textAt(status.app, "/status/backup/latest"); !latest.empty()) {
-        out.push_back("Restorable from " + textAt(status.app, "/status/backup/earliest") + " to " +
-                      latest);
+    if (const auto& backup = *status.backup; !backup.latest.empty()) {
+        out.push_back(std::format("Restorable from {} to {}", backup.earliest, backup.latest));
     }
     for (const char* type :
          {"BackupReady", "ArchiveHealthy", "RehearsalPassed", "ShardsBackedUp"}) {
-        const auto* condition = api::findCondition(status.view.conditions, type);
+        const auto* condition = api::findCondition(status.conditions, type);
         if (condition != nullptr && condition->status != api::kTrue) {
             out.push_back(condition->reason + ": " + condition->message);
         }
@@ -135,10 +134,10 @@ Json scheduleLines(const AppView& view) {
 
 }  // namespace
 
-Json stateOf(const AppStatus& status, const load::Load& load, const Activity& activity,
+Json stateOf(const AppSnapshot& seen, const load::Load& load, const Activity& activity,
              base::WallTime now) {
-    const auto& view = status.view;
-    auto rows = rowsOf(status, load);
+    const auto& view = seen.view;
+    auto rows = rowsOf(seen, load);
     const bool allWell =
         std::ranges::all_of(rows, [](const Json& row) { return row["level"] == "ok"; });
     std::string verdict = "Not ready";
@@ -156,7 +155,7 @@ Json stateOf(const AppStatus& status, const load::Load& load, const Activity& ac
         verdict = "Status out of date";
         cause = "The pods contradict the operator's last status (" + view.outOfDate + ").";
         remedy = kOutOfDateRemedy;
-    } else if (view.conditions.empty()) {
+    } else if (view.status.conditions.empty()) {
         cause = "No status yet: is the operator running?";
     } else if (!view.errors.empty()) {
         verdict = "Requests fail";
@@ -176,17 +175,17 @@ Json stateOf(const AppStatus& status, const load::Load& load, const Activity& ac
     }
     return {{"name", view.name},
             {"namespace", view.namespace_},
-            {"stage", view.stage},
+            {"stage", view.status.stage},
             {"time", base::formatTime(now)},
             {"verdict", verdict},
             {"cause", cause},
             {"lastLogLine", view.lastWords},
             {"remedy", remedy},
-            {"zones", zonesOf(status.app, rows)},
+            {"zones", zonesOf(seen.app, rows)},
             {"rows", std::move(rows)},
-            {"inProgress", inProgress(status.app, activity)},
+            {"inProgress", inProgress(view.status, activity)},
             {"recent", recent(activity)},
-            {"backups", backupsOf(status)},
+            {"backups", backupsOf(view.status)},
             {"chaosSchedules", scheduleLines(view)},
             {"warnings", view.warnings},
             {"notMeasured", notMeasured},

@@ -15,7 +15,7 @@ struct Activity {
     std::vector<base::Json> chaosRuns = {};
 };
 
-base::Json stateOf(const AppStatus& status, const load::Load& load, const Activity& activity,
+base::Json stateOf(const AppSnapshot& seen, const load::Load& load, const Activity& activity,
                    base::WallTime now);
 
 }  // namespace cli::page

@@ -7,6 +7,7 @@
 #include "api/labels.h"
 #include "base/clock.h"
 #include "base/json.h"
+#include "base/text.h"
 #include "cli/common/last_applied.h"
 #include "cli/common/lookup.h"
 #include "cli/common/release_notes.h"
@@ -100,7 +101,7 @@ kube::ApiResult<LiveObjects> liveObjects(kube::Client& client, const Steps& step
             continue;
         }
         if (!live && !live.error().is(kube::ErrorKind::NotFound)) {
-            return base::failWith(live.error());
+            return std::unexpected(live.error());
         }
         if (live) {
             bool ours = reconcile::ownershipOf((*live)->meta(), app) == reconcile::Ownership::Ours;
@@ -112,7 +113,7 @@ kube::ApiResult<LiveObjects> liveObjects(kube::Client& client, const Steps& step
 
 // Treats objects that were handed over to the application as its own. Returns whether there are
 // any.
-bool takeGiven(const std::string& app, LiveObjects& objects, plan::Observed& seen) {
+bool adoptGivenObjects(const std::string& app, LiveObjects& objects, plan::Observed& seen) {
     bool any = false;
     for (auto& [identity, live] : objects) {
         if (!live.ours && plan::isGivenTo(live.object, app)) {
@@ -217,7 +218,7 @@ std::set<std::string> askServer(kube::Client& dryRun, const Manifest& manifest,
 }
 
 // Assumes that a GatewayClass exists if the user may not list them, so the Gateway is not refused.
-void allowForHiddenGatewayClass(kube::Client& client, const base::Json& live,
+void allowForHiddenGatewayClass(kube::Client& client, const api::AppStatus& live,
                                 plan::Environment& environment,
                                 std::set<std::string>& forbiddenKinds) {
     if (environment.gatewayClassProblem.empty()) {
@@ -228,8 +229,8 @@ void allowForHiddenGatewayClass(kube::Client& client, const base::Json& live,
     if (classes || !classes.error().is(kube::ErrorKind::Forbidden)) {
         return;
     }
-    environment.gatewayClass =
-        base::textAt(live, "/status/effective/exposure/gatewayClassName", "unknown");
+    const auto& stored = live.effective->exposure->gatewayClassName;
+    environment.gatewayClass = stored.empty() ? "unknown" : stored;
     environment.gatewayClassProblem.clear();
     forbiddenKinds.insert({"Gateway", "HTTPRoute"});
 }
@@ -275,15 +276,16 @@ kube::ApiResult<Comparison> compareWithCluster(kube::Client& client, kube::Clien
     meta.key = {manifest.app.namespace_, manifest.app.name};
     auto live = client.get(reconcile::scalableApps(), meta.key, {});
     if (!live && !live.error().is(kube::ErrorKind::NotFound)) {
-        return base::failWith(live.error());
+        return std::unexpected(live.error());
     }
     plan::Observed seen;
     std::set<std::string> forbiddenKinds;
     base::Json before = live ? (*live)->json() : base::Json::object();
+    const auto status = api::statusIn<api::AppStatus>(before);
     // The fallback if the user may not read the child objects. The ScalableApp is still validated.
     const auto withoutObjects = [&](const kube::ApiError& error) -> kube::ApiResult<Comparison> {
         if (!error.is(kube::ErrorKind::Forbidden)) {
-            return base::failWith(error);
+            return std::unexpected(error);
         }
         Comparison out{.changes = {changeOfSpecOnly(manifest.object, before, error.str())},
                        .isComplete = false};
@@ -302,9 +304,13 @@ kube::ApiResult<Comparison> compareWithCluster(kube::Client& client, kube::Clien
         manifest.app = std::move(app).value();
         manifest.app.namespace_ = meta.key.namespace_;
         manifest.app.uid = meta.uid;
-        manifest.app.platform = api::platformOf(before);
-        if (const auto* shards = base::at(before, "/status/sharding")) {
-            manifest.app.remember({{"sharding", *shards}});
+        manifest.app.platform = api::platformOf(status);
+        if (status.sharding) {
+            // The shards' places replace any status that the manifest has.
+            auto conditions = std::move(manifest.app.status.conditions);
+            manifest.app.status = api::AppStatus();
+            manifest.app.status.conditions = std::move(conditions);
+            manifest.app.status.sharding = status.sharding;
         }
         auto found = childrenOf(client, meta);
         if (!found) {
@@ -318,30 +324,31 @@ kube::ApiResult<Comparison> compareWithCluster(kube::Client& client, kube::Clien
     plan::useFullImageNames(manifest.app, manifest.object, seen.children, images.registry);
     reconcile::EnvironmentReader reader(client, settingsSeen(seen.children), base::systemClock());
     seen.now = base::systemClock().wall();
-    auto environment = reader.look(manifest.app, before, {});
+    // The live status decides which facts about the cluster the reader needs.
+    auto asStored = manifest.app;
+    asStored.status.exposure = status.exposure;
+    asStored.status.observedGeneration = status.observedGeneration;
+    auto environment = reader.look(asStored, {});
     if (!environment) {
-        return base::failWith(environment.error());
+        return std::unexpected(environment.error());
     }
     seen.environment = std::move(environment).value();
-    allowForHiddenGatewayClass(client, before, seen.environment, forbiddenKinds);
+    allowForHiddenGatewayClass(client, status, seen.environment, forbiddenKinds);
     auto steps = stepsOf(manifest.app, seen);
     auto objects = liveObjects(client, steps, meta, forbiddenKinds);
     if (!objects) {
         return withoutObjects(objects.error());
     }
-    if (takeGiven(manifest.app.name, *objects, seen)) {
+    if (adoptGivenObjects(manifest.app.name, *objects, seen)) {
         steps = stepsOf(manifest.app, seen);
     }
     Comparison out{.changes = changesOf(manifest.app, steps, seen, *objects)};
     markNotCompared(forbiddenKinds, before, out.changes);
-    std::string untried;
-    for (const auto& kind : askServer(dryRun, manifest, before, steps, out.changes)) {
-        untried += (untried.empty() ? "" : ", ") + kind;
-    }
-    if (!untried.empty()) {
+    if (const auto untried = askServer(dryRun, manifest, before, steps, out.changes);
+        !untried.empty()) {
         out.notes.push_back(
             "the API server has not validated these kinds, because you may not write them: " +
-            untried);
+            base::join(untried, ", "));
     }
     noteSharedHosts(client, manifest, before, out.notes);
     if (steps.interrupts) {

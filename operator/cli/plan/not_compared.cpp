@@ -64,7 +64,7 @@ Change changeOfSpecOnly(const Json& manifest, const Json& live, const std::strin
     // In the reverse comparison, a field that the file removes shows up as a new field.
     for (auto& field : fieldChanges(present, wanted)) {
         if (field.from.empty() &&
-            std::ranges::count(out.fields, field.path, &FieldChange::path) == 0) {
+            !std::ranges::contains(out.fields, field.path, &FieldChange::path)) {
             std::swap(field.from, field.to);
             std::swap(field.plainFrom, field.plainTo);
             out.fields.push_back(std::move(field));

@@ -116,12 +116,11 @@ std::vector<std::string> claimsThatGoWith(const api::ScalableApp& app, const Jso
 }
 
 // A set shrinks one member at a time, so its intent does not have the final size.
-void addClaimsOfLeavingMembers(const Steps& steps, const plan::Observed& seen, const Json& live,
-                               Change& change) {
-    for (const auto& set : base::arrayAt(steps.end.status, "/sets")) {
-        if (change.kind == "StatefulSet" && base::textAt(set, "/name") == change.name) {
-            addDeletedClaims(
-                plan::claimsDeletedAt(base::intAt(set, "/size").value_or(0), live, seen), change);
+void addClaimsOfLeavingMembers(const std::vector<api::SetStatus>& sets, const plan::Observed& seen,
+                               const Json& live, Change& change) {
+    for (const auto& set : sets) {
+        if (change.kind == "StatefulSet" && set.name == change.name) {
+            addDeletedClaims(plan::claimsDeletedAt(set.size, live, seen), change);
         }
     }
 }
@@ -158,6 +157,7 @@ std::vector<Change> changesOf(const api::ScalableApp& app, const Steps& steps,
     for (const auto& refusal : steps.now.refusals) {
         out.push_back(refusalOf(app.name, refusal));
     }
+    const auto sets = api::fromJson<api::AppStatus>(steps.end.status).sets;
     for (const auto& intent : steps.end.intents) {
         if (isRefused(steps.now, plan::tierOf(intent.object))) {
             continue;
@@ -170,7 +170,7 @@ std::vector<Change> changesOf(const api::ScalableApp& app, const Steps& steps,
                        !isMigrationJob(intent.object) &&
                        changeIn(steps.now, identity, there).action == Action::Keep;
         if (there != nullptr) {
-            addClaimsOfLeavingMembers(steps, seen, there->object, change);
+            addClaimsOfLeavingMembers(sets, seen, there->object, change);
         }
         if (there != nullptr && steps.interrupts) {
             describeAsRecreated(change, there->object);

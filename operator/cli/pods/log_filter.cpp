@@ -1,7 +1,8 @@
 #include "cli/pods/log_filter.h"
 
 #include <array>
-#include <charconv>
+
+#include "base/decimal.h"
 
 namespace cli {
 
@@ -10,15 +11,13 @@ std::optional<int64_t> durationSeconds(std::string_view text) {
     constexpr std::array<int64_t, 4> kSecondsOfUnit{1, 60, 3600, 86400};
     int64_t out = 0;
     while (!text.empty()) {
-        uint32_t count = 0;
-        const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), count);
-        text.remove_prefix(static_cast<size_t>(end - text.data()));
-        const auto unit = text.empty() ? std::string_view::npos : kUnits.find(text.front());
-        if (error != std::errc() || unit == std::string_view::npos) {
+        const auto end = text.find_first_of(kUnits);
+        const auto count = base::wholeNumber<uint32_t>(text.substr(0, end));
+        if (!count || end == std::string_view::npos) {
             return std::nullopt;
         }
-        out += count * kSecondsOfUnit.at(unit);
-        text.remove_prefix(1);
+        out += *count * kSecondsOfUnit.at(kUnits.find(text[end]));
+        text.remove_prefix(end + 1);
     }
     return out > 0 && out <= INT32_MAX ? std::optional(out) : std::nullopt;
 }

@@ -6,7 +6,6 @@
 #include <iostream>
 #include <map>
 #include <mutex>
-#include <sstream>
 #include <thread>
 
 #include "api/labels.h"
@@ -88,7 +87,7 @@ void addSources(const base::Json& pod, const LogsFlags& flags, std::vector<LogSo
 kube::ApiResult<std::vector<LogSource>> sourcesOf(const NamedApp& app, const LogsFlags& flags) {
     auto pods = podsOf(app.client, app.key, selectorOfLogs(flags));
     if (!pods) {
-        return base::failWith(pods.error());
+        return std::unexpected(pods.error());
     }
     std::vector<LogSource> out;
     for (const auto& pod : *pods) {
@@ -164,9 +163,8 @@ int printLogs(const Globals& globals, const NamedApp& app, const LogsFlags& flag
         if (!log && !log.error().is(kube::ErrorKind::NotFound)) {
             outcome = complain(source.label + ": " + log.error().str(), kFailed);
         }
-        std::istringstream text(log.valueOr(""));
         base::WallTime latest;
-        for (std::string raw; std::getline(text, raw);) {
+        for (const auto& raw : base::split(log.value_or(""), "\n")) {
             if (auto line = parseLogLine(source, raw); line && isWanted(*line, flags)) {
                 // A container's times are made monotonic, so that the sort does not reorder its
                 // lines.
@@ -248,9 +246,8 @@ class LogFollower {
             // A stream drops a last line without a line feed, as after a crash, so that line is
             // fetched.
             printed = last_;
-            std::istringstream rest(
-                app_.client.getRaw(source.url + resumeQuery(), stop).valueOr(""));
-            for (std::string raw; std::getline(rest, raw);) {
+            const auto rest = app_.client.getRaw(source.url + resumeQuery(), stop);
+            for (const auto& raw : base::split(rest.value_or(""), "\n")) {
                 take(source, raw, printed);
             }
             end = {};
@@ -293,7 +290,7 @@ int followLogs(const Globals& globals, const NamedApp& app, const LogsFlags& fla
         }
         std::erase_if(followers, [&](const auto& entry) {
             return !entry.second.isStreaming() &&
-                   std::ranges::find(sources, entry.first, &LogSource::key) == sources.end();
+                   !std::ranges::contains(sources, entry.first, &LogSource::key);
         });
         std::this_thread::sleep_for(std::chrono::seconds(1));
         auto now = sourcesOf(app, flags);
@@ -312,9 +309,9 @@ void printNewLogLines(const NamedApp& app, const std::string& selector,
                       std::map<std::string, base::WallTime>& printed) {
     // logExcerpt() drops a line that fills its whole size limit
     constexpr size_t kLongestLine = 1000;
-    const auto spec = api::parseScalableApp(app.json, api::UnknownFields::Ignore).valueOr({});
+    const auto spec = api::parseScalableApp(app.json, api::UnknownFields::Ignore).value_or({});
     std::vector<LogSource> sources;
-    for (const auto& pod : podsOf(app.client, app.key, selector).valueOr({})) {
+    for (const auto& pod : podsOf(app.client, app.key, selector).value_or({})) {
         addSources(pod, {}, sources);
     }
     for (const auto& source : sources) {
@@ -325,8 +322,7 @@ void printNewLogLines(const NamedApp& app, const std::string& selector,
         if (!log && isFirst) {
             complain(source.label + ": " + log.error().str());
         }
-        std::istringstream text(log.valueOr(""));
-        for (std::string raw; std::getline(text, raw);) {
+        for (const auto& raw : base::split(log.value_or(""), "\n")) {
             if (auto line = parseLogLine(source, raw); line && line->time > before) {
                 last = std::max(last, line->time);
                 // The line is redacted, because CI systems store this output.

@@ -226,9 +226,10 @@ Target withImagesOfServers(Target target) {
 // Whether a Recreate release has stopped the application. A new pod would prolong the downtime or
 // run beside the migration. After a failed migration it is allowed, since a repair may need it.
 bool isStoppedForRelease(const api::ScalableApp& app) {
-    const auto step = base::viewAt(app.lastStatus, "/recreate/step");
-    return step == "StoppingWeb" ||
-           (step == "Migrating" && api::findCondition(app.conditions, "Stalled") == nullptr);
+    const auto step = app.status.recreate->step;
+    return step == api::RecreateStep::StoppingWeb ||
+           (step == api::RecreateStep::Migrating &&
+            api::findCondition(app.status.conditions, "Stalled") == nullptr);
 }
 
 int runInPod(const Target& target, const RunFlags& flags) {

@@ -53,7 +53,7 @@ std::vector<amqp_table_entry_t> headersToRepublish(const amqp_basic_properties_t
     std::vector<amqp_table_entry_t> out;
     if ((properties._flags & AMQP_BASIC_HEADERS_FLAG) != 0) {
         for (const auto& entry : entriesOf(properties.headers)) {
-            if (std::ranges::find(kDropped, asText(entry.key)) == kDropped.end()) {
+            if (!std::ranges::contains(kDropped, asText(entry.key))) {
                 out.push_back(entry);
             }
         }

@@ -14,8 +14,7 @@ bool isPrintableText(const std::string& body) {
     const bool control = std::ranges::any_of(body, [](char c) {
         return static_cast<unsigned char>(c) < ' ' && c != '\n' && c != '\r' && c != '\t';
     });
-    // dumpJson() replaces invalid UTF-8, so a round trip through JSON detects it.
-    return !control && base::parseJson(base::dumpJson(body)).valueOr(nullptr) == body;
+    return !control && base::isUtf8(body);
 }
 
 }  // namespace
@@ -30,17 +29,15 @@ base::Result<api::MessageQueue> chooseQueue(const api::ScalableApp& app, const s
         found != queues.end()) {
         return *found;
     }
-    std::string names;
     for (const auto& queue : queues) {
         if (name == plan::nameInBroker(queue) || name == plan::deadLettersOf(queue) ||
             (name.empty() && queues.size() == 1)) {
             return queue;
         }
-        names += (names.empty() ? "" : ", ") + queue.name;
     }
     return base::fail((name.empty() ? app.name + " has several queues"
                                     : app.name + " has no queue \"" + base::oneLine(name) + "\"") +
-                      ": name one of " + names);
+                      ": name one of " + base::join(queues, ", ", &api::MessageQueue::name));
 }
 
 bool hasDeliveryLimit(const base::Json& queue, const std::string& brokerVersion) {

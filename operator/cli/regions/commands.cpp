@@ -1,5 +1,6 @@
 #include "cli/regions/commands.h"
 
+#include <algorithm>
 #include <iostream>
 
 #include "cli/common/table.h"
@@ -24,9 +25,7 @@ base::Result<Json> secretsForPeer(const NamedApp& named, const api::ScalableApp&
     if (app.database && app.database->pooler) {
         names.push_back(plan::poolerName(app));
     }
-    for (const auto& name : base::arrayAt(app.lastStatus, "/database/secrets")) {
-        names.push_back(name.get<std::string>());
-    }
+    std::ranges::copy(app.status.database->secrets, std::back_inserter(names));
     Json out{{"apiVersion", "v1"}, {"kind", "List"}, {"items", Json::array()}};
     for (const auto& name : names) {
         auto found = read(name);
@@ -71,7 +70,7 @@ std::string takesWrites(const Json& primary) {
 struct LossyChange {
     base::Result<Json> primary;
     std::string loss;
-    const char* state;  // the region's state after the change
+    api::RegionState state;  // the region's state after the change
 };
 
 base::Status awaitLossy(const RegionFlags& flags, const NamedApp& app, const LossyChange& change) {
@@ -79,11 +78,11 @@ base::Status awaitLossy(const RegionFlags& flags, const NamedApp& app, const Los
     const auto deadline =
         std::chrono::steady_clock::now() + std::chrono::seconds(flags.timeoutSeconds);
     std::string refusal;
-    auto done = awaitRegion(app, deadline, [&](const Json& now) {
-        if (regionMessage(now).contains("ForceRefused")) {
+    auto done = awaitRegion(app, deadline, [&](const api::AppStatus& now) {
+        if (syncCondition(now).reason == "ForceRefused") {
             refusal = regionMessage(now);
         }
-        const bool follows = std::string_view(change.state) == "Following";
+        const bool follows = change.state == api::RegionState::Following;
         return !refusal.empty() || (isIn(now, change.state, term) && (!follows || isInSync(now)));
     });
     if (refusal.empty()) {
@@ -122,9 +121,10 @@ int applyLossy(const Globals& globals, const RegionFlags& flags, const NamedApp&
                             : region + " follows again");
 }
 
-int printStatus(const Globals& globals, const Json& summaries) {
-    std::cout << (globals.output == "text" ? regionsText(summaries)
-                                           : render({{"regions", summaries}}, globals.output));
+int printStatus(const Globals& globals, const Json& apps) {
+    Json out;
+    std::ranges::transform(apps, std::back_inserter(out["regions"]), regionSummary);
+    std::cout << (globals.output == "text" ? regionsText(apps) : render(out, globals.output));
     return kOk;
 }
 
@@ -154,12 +154,11 @@ int regionSecretCommand(const Globals& globals, const RegionFlags& flags) {
 int regionStatusCommand(const Globals& globals, const RegionFlags& flags) {
     if (!flags.namesPeer()) {
         return withRegion(globals, flags.name, [&](const NamedApp& app) {
-            return printStatus(globals, Json::array({regionSummary(app.json)}));
+            return printStatus(globals, Json::array({app.json}));
         });
     }
     return withPair(globals, flags, [&](const Pair& pair) {
-        return printStatus(
-            globals, Json::array({regionSummary(pair.own.json), regionSummary(pair.peer.json)}));
+        return printStatus(globals, Json::array({pair.own.json, pair.peer.json}));
     });
 }
 
@@ -200,17 +199,18 @@ int regionFailoverCommand(const Globals& globals, const RegionFlags& flags) {
         return applyLossy(globals, flags, app,
                           {.primary = failoverOf(app.json),
                            .loss = lossText(app.json, base::systemClock().wall()),
-                           .state = "Primary"});
+                           .state = api::RegionState::Primary});
     });
 }
 
 int regionRejoinCommand(const Globals& globals, const RegionFlags& flags) {
     return withRegion(globals, flags.name, [&](const NamedApp& app) {
-        return applyLossy(globals, flags, app,
-                          {.primary = rejoinOf(app.json),
-                           .loss = "the rows that only " + regionOf(app.json) +
-                                   " has will be discarded; " + regionMessage(app.json),
-                           .state = "Following"});
+        return applyLossy(
+            globals, flags, app,
+            {.primary = rejoinOf(app.json),
+             .loss = "the rows that only " + regionOf(app.json) + " has will be discarded; " +
+                     regionMessage(api::statusIn<api::AppStatus>(app.json)),
+             .state = api::RegionState::Following});
     });
 }
 

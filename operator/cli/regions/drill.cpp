@@ -85,10 +85,10 @@ struct DrillSite {
 
     // Returns `words` followed by the write hosts of the database clusters other than cluster 0.
     std::vector<std::string> withClusters(std::vector<std::string> words) const {
-        for (const auto& [number, cluster] : target.app.remembered.clusters) {
-            if (number != 0) {
+        for (const auto& cluster : target.app.status.sharding->clusters) {
+            if (cluster.number != 0) {
                 words.push_back(
-                    plan::hostOf(target.app, plan::databaseWriteName(target.app, number)));
+                    plan::hostOf(target.app, plan::databaseWriteName(target.app, cluster.number)));
             }
         }
         return words;
@@ -103,7 +103,7 @@ base::Result<DrillSite> siteOf(const Globals& globals, const NamedApp& named) {
     }
     return DrillSite{.region = regionOf(named.json),
                      .target = {.client = named.client, .app = *app, .kubectl = *kubectl},
-                     .pod = base::textAt(named.json, "/status/database/primary")};
+                     .pod = app->status.database->primary};
 }
 
 class DrillRun {
@@ -148,8 +148,9 @@ class DrillRun {
 
   private:
     base::Result<base::Json> ask(size_t site, const char* verb) const {
-        return askBundle(sites_.at(site)->target, sites_.at(site)->pod, plan::kPostgresContainer,
-                         kLedgerModule, sites_.at(site)->withClusters({verb, table_}));
+        return runPythonModuleInPod(sites_.at(site)->target, sites_.at(site)->pod,
+                                    plan::kPostgresContainer, kLedgerModule,
+                                    sites_.at(site)->withClusters({verb, table_}));
     }
 
     std::unique_ptr<Child> writer(size_t site) const {
@@ -208,7 +209,8 @@ class DrillRun {
 
 int regionDrillCommand(const Globals& globals, const RegionFlags& flags) {
     return withPair(globals, flags, [&](const Pair& pair) {
-        const bool ownLeads = isIn(pair.own.json, "Primary", 0);
+        const bool ownLeads =
+            isIn(api::statusIn<api::AppStatus>(pair.own.json), api::RegionState::Primary);
         const auto& source = (ownLeads ? pair.own : pair.peer).json;
         const auto& target = (ownLeads ? pair.peer : pair.own).json;
         if (auto possible = handoverTo(regionOf(target), source, target); !possible) {

@@ -1,11 +1,15 @@
 #include "cli/regions/drill_report.h"
 
 #include <algorithm>
+#include <format>
 
-#include "chaos/verdict/expectations.h"
+#include "chaos/model/status.h"
 
 namespace cli::regions {
 namespace {
+
+using chaos::run::Grade;
+using chaos::run::Verdict;
 
 // A drill changes the writing region twice: there and back.
 constexpr size_t kHandovers = 2;
@@ -61,7 +65,7 @@ Gaps gapsOf(const Drill& drill) {
 }
 
 std::string inSeconds(int64_t milliseconds) {
-    return chaos::verdict::fixed(static_cast<double>(milliseconds) / 1000, 1) + " s";
+    return std::format("{:.1f} s", static_cast<double>(milliseconds) / 1000);
 }
 
 base::Json writesOf(const Drill& drill, const Gaps& gaps) {
@@ -86,26 +90,27 @@ base::Json drillReport(const Drill& drill) {
     const auto gaps = gapsOf(drill);
     const auto writes = writesOf(drill, gaps);
     const int64_t lost = writes.value("lost", int64_t{0});
-    auto judged = [](const char* what, bool holds, const std::string& figure) {
-        return what + std::string(holds ? " holds: " : " is broken: ") + figure;
+    std::vector<std::string> reasons;
+    std::vector<std::string> grades;
+    auto verdict = Verdict::Resilient;
+    const auto judge = [&](const char* what, bool holds, const std::string& figure) {
+        reasons.push_back(std::format("{} {}: {}", what, holds ? "holds" : "is broken", figure));
+        grades.push_back(api::word(holds ? Grade::Holds : Grade::Broken));
+        verdict = holds ? verdict : Verdict::Failed;
     };
-    std::string verdict =
-        drill.failure.empty() && lost == 0 && gaps.twoPrimaries == 0 ? "Resilient" : "Failed";
-    auto reasons = base::Json::array(
-        {judged("handover and return", drill.failure.empty(),
-                drill.failure.empty() ? "RTO " + inSeconds(gaps.longest) : drill.failure),
-         judged("one primary region", gaps.twoPrimaries == 0,
-                inSeconds(gaps.twoPrimaries) + " with two")});
+    judge("handover and return", drill.failure.empty(),
+          drill.failure.empty() ? "RTO " + inSeconds(gaps.longest) : drill.failure);
+    judge("one primary region", gaps.twoPrimaries == 0, inSeconds(gaps.twoPrimaries) + " with two");
     if (drill.stored) {
-        reasons.push_back(judged("no acknowledged write lost", lost == 0,
-                                 "RPO " + std::to_string(lost) + " of " +
-                                     base::dumpJson(writes["acknowledged"]) + " writes"));
+        judge("no acknowledged write lost", lost == 0,
+              std::format("RPO {} of {} writes", lost, base::dumpJson(writes["acknowledged"])));
     }
-    if (verdict == "Resilient" &&
+    if (verdict == Verdict::Resilient &&
         (!drill.problem.empty() || !drill.stored || gaps.atChanges.size() < kHandovers)) {
-        verdict = "Inconclusive";
-        reasons = base::Json::array(
-            {drill.problem.empty() ? "the ledger did not write in both regions" : drill.problem});
+        verdict = Verdict::Inconclusive;
+        reasons = {drill.problem.empty() ? "the ledger did not write in both regions"
+                                         : drill.problem};
+        grades = {api::word(Grade::Unknown)};
     }
     base::Json out{
         {"schema", "scalableapp.dev/chaos-report/v1"},
@@ -114,11 +119,12 @@ base::Json drillReport(const Drill& drill) {
         {"app", drill.app},
         {"fault", "RegionDrill"},
         {"phase", "Done"},
-        {"verdict", verdict},
-        {"reason", verdict == "Resilient" ? "AllHold"
-                   : verdict == "Failed"  ? "ExpectationBroken"
-                                          : "LedgerFailed"},
-        {"reasons", std::move(reasons)},
+        {"verdict", api::word(verdict)},
+        {"reason", verdict == Verdict::Resilient ? "AllHold"
+                   : verdict == Verdict::Failed  ? "ExpectationBroken"
+                                                 : "LedgerFailed"},
+        {"reasons", reasons},
+        {"grades", grades},
         {"spec", {{"app", drill.app}}},
         {"startedAt", base::formatMicroTime(drill.startedAt)},
         {"measurements", {{"writes", writes}, {"twoPrimariesMilliseconds", gaps.twoPrimaries}}},

@@ -45,15 +45,15 @@ base::Status setPrimary(const NamedApp& app, const base::Json& primary) {
 }
 
 base::Status awaitRegion(const NamedApp& app, std::chrono::steady_clock::time_point deadline,
-                         const std::function<bool(const base::Json&)>& holds) {
+                         const std::function<bool(const api::AppStatus&)>& holds) {
     std::string last = "its status cannot be read";
     do {
         if (auto now = app.again()) {
-            const auto json = (*now)->json();
-            if (holds(json)) {
+            const auto status = api::statusIn<api::AppStatus>((*now)->json());
+            if (holds(status)) {
                 return {};
             }
-            last = regionMessage(json);
+            last = regionMessage(status);
         } else if (now.error().is(kube::ErrorKind::Forbidden)) {
             return base::fail(cannotFollow("`geo.primary` is changed", now.error()));
         }
@@ -84,8 +84,10 @@ base::Result<base::Json> handOver(const Pair& pair, const std::string& to,
     done = done ? setPrimary(source, *primary) : done;
     for (const auto* app : {&target, &source}) {
         if (done) {
-            done = awaitRegion(*app, deadline, [&](const base::Json& now) {
-                return isInSync(now) && isIn(now, app == &target ? "Primary" : "Following", term);
+            const auto state =
+                app == &target ? api::RegionState::Primary : api::RegionState::Following;
+            done = awaitRegion(*app, deadline, [&](const api::AppStatus& now) {
+                return isInSync(now) && isIn(now, state, term);
             });
         }
     }

@@ -39,10 +39,10 @@ int withPair(const Globals& globals, const RegionFlags& flags,
 
 base::Status setPrimary(const NamedApp& app, const base::Json& primary);
 
-// Polls until `holds` is true for the resource. On a timeout, the error has the region's last
+// Polls until `holds` is true for the status. On a timeout, the error has the region's last
 // message.
 base::Status awaitRegion(const NamedApp& app, std::chrono::steady_clock::time_point deadline,
-                         const std::function<bool(const base::Json&)>& holds);
+                         const std::function<bool(const api::AppStatus&)>& holds);
 
 // Makes `to` the primary region. Returns the new `geo.primary` once the other region follows it.
 base::Result<base::Json> handOver(const Pair& pair, const std::string& to,

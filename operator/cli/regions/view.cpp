@@ -1,9 +1,9 @@
 #include "cli/regions/view.h"
 
 #include <algorithm>
+#include <format>
 #include <set>
 
-#include "api/condition.h"
 #include "base/text.h"
 #include "cli/common/table.h"
 #include "plan/database/regions/regions.h"
@@ -12,30 +12,23 @@
 namespace cli::regions {
 namespace {
 
+using api::RegionState;
 using base::Json;
 using base::textAt;
 
-api::Condition syncCondition(const Json& app) {
-    const auto conditions = api::parseConditions(base::arrayAt(app, "/status/conditions"));
-    const auto* found = api::findCondition(conditions, plan::kRegionsCondition);
-    return found == nullptr ? api::Condition{} : *found;
+int64_t highestTerm(const Json& app, const api::AppStatus& status) {
+    return std::max(status.geo->term.value_or(0),
+                    base::intAt(app, "/spec/geo/primary/term").value_or(0));
 }
 
-int64_t termInForce(const Json& app) {
-    return base::intAt(app, "/status/geo/term").value_or(0);
-}
-
-int64_t highestTerm(const Json& app) {
-    return std::max(termInForce(app), base::intAt(app, "/spec/geo/primary/term").value_or(0));
-}
-
-std::string whyUnchangeable(const Json& app) {
+std::string whyUnchangeable(const Json& app, const api::AppStatus& status) {
     if (textAt(app, "/spec/management") == "Observe") {
-        return regionOf(app) + " is paused: `kubectl scalableapp resume " +
-               textAt(app, "/metadata/name") + "` there first";
+        return std::format("{} is paused: `kubectl scalableapp resume {}` there first",
+                           regionOf(app), textAt(app, "/metadata/name"));
     }
-    return termInForce(app) == 0 ? regionOf(app) + " has no copy of the data: " + regionMessage(app)
-                                 : "";
+    return status.geo->term > 0
+               ? ""
+               : regionOf(app) + " has no copy of the data: " + regionMessage(status);
 }
 
 void compareAt(const std::string& path, const Json& own, const Json& peer,
@@ -60,51 +53,50 @@ void compareAt(const std::string& path, const Json& own, const Json& peer,
     }
 }
 
-std::string clusterTitle(const Json& cluster) {
-    return "cluster " + std::to_string(base::intAt(cluster, "/number").value_or(0));
-}
-
-// Returns a table row for `one`, which is a region's summary or one of its clusters.
-std::vector<std::string> regionRow(const std::string& title, const Json& one) {
-    const auto number = [&](const char* pointer) {
-        const auto value = base::intAt(one, pointer);
+// `lag` is the status of a region or of one cluster. A cluster has no `primary` and `term`.
+std::vector<std::string> regionRow(const std::string& title, const auto& lag, bool inSync,
+                                   const std::string& primary = "",
+                                   std::optional<int64_t> term = {}) {
+    const auto number = [](std::optional<int64_t> value) {
         return value ? std::to_string(*value) : "-";
     };
-    const auto text = [&](const char* pointer) { return base::oneLine(textAt(one, pointer, "-")); };
     return {title,
-            text("/state"),
-            text("/primary"),
-            number("/term"),
-            number("/behindBytes"),
-            base::boolAt(one, "/inSync") == true ? "now" : text("/lastCaughtUp")};
+            lag.state ? api::word(lag.state) : "-",
+            primary.empty() ? "-" : base::oneLine(primary),
+            number(term),
+            number(lag.behindBytes),
+            inSync             ? "now"
+            : lag.lastCaughtUp ? base::formatTime(*lag.lastCaughtUp)
+                               : "-"};
 }
 
-std::string lagText(const std::string& title, const Json& one, base::WallTime now) {
-    if (base::boolAt(one, "/inSync") == true) {
+// Describes how far a region or a cluster is behind. `whyUnknown` ends the text if that is not known.
+std::string lagText(const std::string& title, const auto& lag, bool inSync, base::WallTime now,
+                    const std::string& whyUnknown = "") {
+    if (inSync) {
         return title + " had caught up within the last 20 s; it lacks every write since then";
     }
-    base::WallTime caughtUp;
-    if (!base::parseTime(textAt(one, "/lastCaughtUp"), caughtUp)) {
-        return "how far " + title + " is behind is not known" +
-               (one.contains("message") ? ": " + textAt(one, "/message") : "");
+    if (!lag.lastCaughtUp) {
+        return std::format("how far {} is behind is not known{}", title, whyUnknown);
     }
-    const auto bytes = base::intAt(one, "/behindBytes");
-    return title + " last caught up at " + base::formatTime(caughtUp) + ", " +
-           base::formatAge(std::chrono::duration_cast<std::chrono::seconds>(now - caughtUp)) +
-           " ago, and lacks every write since then" +
-           (bytes ? "; it was " + std::to_string(*bytes) + " bytes behind at the last contact"
-                  : "");
+    return std::format(
+        "{} last caught up at {}, {} ago, and lacks every write since then{}", title,
+        base::formatTime(*lag.lastCaughtUp),
+        base::formatAge(std::chrono::duration_cast<std::chrono::seconds>(now - *lag.lastCaughtUp)),
+        lag.behindBytes
+            ? std::format("; it was {} bytes behind at the last contact", *lag.behindBytes)
+            : "");
 }
 
-std::string missingCopyText(const Json& app, const Json& cluster) {
+std::string missingCopyText(const api::AppStatus& status, int64_t cluster) {
     std::vector<std::string> names;
-    for (const auto& shard : base::arrayAt(app, "/status/sharding/shards")) {
-        if (base::intAt(shard, "/cluster") == base::intAt(cluster, "/number")) {
-            names.push_back(base::oneLine(textAt(shard, "/name")));
+    for (const auto& shard : status.sharding->shards) {
+        if (shard.cluster == cluster) {
+            names.push_back(base::oneLine(shard.name));
         }
     }
-    return clusterTitle(cluster) + " has reported no copy, so " +
-           (names.empty() ? "any shard on it" : plan::someNames(names)) + " would be missing";
+    return std::format("cluster {} has reported no copy, so {} would be missing", cluster,
+                       names.empty() ? "any shard on it" : plan::someNames(names));
 }
 
 }  // namespace
@@ -113,42 +105,53 @@ std::string regionOf(const Json& app) {
     return textAt(app, "/spec/geo/region");
 }
 
-std::string regionMessage(const Json& app) {
-    const auto message = base::oneLine(syncCondition(app).message);
+api::Condition syncCondition(const api::AppStatus& status) {
+    const auto* found = api::findCondition(status.conditions, plan::kRegionsCondition);
+    return found == nullptr ? api::Condition{} : *found;
+}
+
+std::string regionMessage(const api::AppStatus& status) {
+    const auto message = base::oneLine(syncCondition(status).message);
     return message.empty() ? "the operator has not reported on it" : message;
 }
 
-bool isInSync(const Json& app) {
-    return syncCondition(app).status == api::kTrue;
+bool isInSync(const api::AppStatus& status) {
+    return syncCondition(status).status == api::kTrue;
 }
 
-bool isIn(const Json& app, const std::string& state, int64_t term) {
-    return textAt(app, "/status/geo/state") == state && termInForce(app) >= term;
+bool isIn(const api::AppStatus& status, RegionState state, int64_t term) {
+    return status.geo->state == state && status.geo->term.value_or(0) >= term;
 }
 
 Json regionSummary(const Json& app) {
-    Json out{{"region", regionOf(app)}, {"inSync", isInSync(app)}, {"message", regionMessage(app)}};
-    for (const std::string field :
-         {"state", "primary", "term", "behindBytes", "lastCaughtUp", "clusters"}) {
-        if (const auto* value = base::at(app, "/status/geo/" + field)) {
-            out[field] = *value;
-        }
-    }
+    const auto status = api::statusIn<api::AppStatus>(app);
+    const auto& geo = *status.geo;
+    Json out{{"region", regionOf(app)},
+             {"inSync", isInSync(status)},
+             {"message", regionMessage(status)}};
+    out.update(api::toJson(api::GeoStatus{.state = geo.state,
+                                          .primary = geo.primary,
+                                          .term = geo.term,
+                                          .behindBytes = geo.behindBytes,
+                                          .lastCaughtUp = geo.lastCaughtUp,
+                                          .clusters = geo.clusters}));
     return out;
 }
 
-std::string regionsText(const Json& summaries) {
+std::string regionsText(const Json& apps) {
     std::vector<std::vector<std::string>> rows{
         {"REGION", "STATE", "PRIMARY", "TERM", "BYTES BEHIND", "CAUGHT UP"}};
     std::string problems;
-    for (const auto& one : summaries) {
-        const auto region = textAt(one, "/region");
-        rows.push_back(regionRow(region, one));
-        for (const auto& cluster : base::arrayAt(one, "/clusters")) {
-            rows.push_back(regionRow("  " + clusterTitle(cluster), cluster));
+    for (const auto& app : apps) {
+        const auto status = api::statusIn<api::AppStatus>(app);
+        const auto& geo = *status.geo;
+        rows.push_back(regionRow(regionOf(app), geo, isInSync(status), geo.primary, geo.term));
+        for (const auto& cluster : geo.clusters) {
+            rows.push_back(
+                regionRow(std::format("  cluster {}", cluster.number), cluster, cluster.inSync));
         }
-        if (base::boolAt(one, "/inSync") != true) {
-            problems += region + ": " + textAt(one, "/message") + "\n";
+        if (!isInSync(status)) {
+            problems += std::format("{}: {}\n", regionOf(app), regionMessage(status));
         }
     }
     return alignedTable(rows) + problems;
@@ -165,49 +168,56 @@ base::Result<Json> handoverTo(const std::string& to, const Json& source, const J
         return base::fail("--to " + to + " is not a region: choose " + regionOf(source) + " or " +
                           regionOf(target));
     }
-    for (const auto* app : {&source, &target}) {
-        if (auto why = whyUnchangeable(*app); !why.empty()) {
+    const auto ofSource = api::statusIn<api::AppStatus>(source);
+    const auto ofTarget = api::statusIn<api::AppStatus>(target);
+    for (const auto& why : {whyUnchangeable(source, ofSource), whyUnchangeable(target, ofTarget)}) {
+        if (!why.empty()) {
             return base::fail(why);
         }
     }
-    if (isIn(target, "Primary", 0)) {
+    if (isIn(ofTarget, RegionState::Primary)) {
         return base::fail(to + " is the primary region already");
     }
     // A handover that was requested only in the target region can be finished with a higher term.
-    const bool awaits = syncCondition(target).reason == "AwaitingHandover";
-    if (!isIn(target, "Following", 0) || !(isInSync(target) || awaits) || !isInSync(source)) {
+    const bool awaits = syncCondition(ofTarget).reason == "AwaitingHandover";
+    if (!isIn(ofTarget, RegionState::Following) || !(isInSync(ofTarget) || awaits) ||
+        !isInSync(ofSource)) {
         return base::fail(to + " does not follow, so it cannot take over: " +
-                          regionMessage(isInSync(target) ? source : target));
+                          regionMessage(isInSync(ofTarget) ? ofSource : ofTarget));
     }
-    return Json{{"region", to}, {"term", std::max(highestTerm(source), highestTerm(target)) + 1}};
+    return Json{
+        {"region", to},
+        {"term", std::max(highestTerm(source, ofSource), highestTerm(target, ofTarget)) + 1}};
 }
 
 base::Result<Json> failoverOf(const Json& app) {
-    if (auto why = whyUnchangeable(app); !why.empty()) {
+    const auto status = api::statusIn<api::AppStatus>(app);
+    if (auto why = whyUnchangeable(app, status); !why.empty()) {
         return base::fail(why);
     }
-    if (isIn(app, "Primary", 0) && syncCondition(app).reason != "TwoPrimaries") {
+    if (isIn(status, RegionState::Primary) && syncCondition(status).reason != "TwoPrimaries") {
         return base::fail(regionOf(app) +
                           " is the primary region already: run this in the region that takes over");
     }
-    if (!isIn(app, "Primary", 0) && base::boolAt(app, "/status/geo/peerWrites") == true) {
-        return base::fail(textAt(app, "/status/geo/primary") +
+    if (!isIn(status, RegionState::Primary) && status.geo->peerWrites == true) {
+        return base::fail(status.geo->primary +
                           " answers as the primary region: use `region switchover`, or stop it");
     }
-    const int64_t term = highestTerm(app) + 1;
+    const int64_t term = highestTerm(app, status) + 1;
     return Json{{"region", regionOf(app)}, {"term", term}, {"forceTerm", term}};
 }
 
 base::Result<Json> rejoinOf(const Json& app) {
-    if (auto why = whyUnchangeable(app); !why.empty()) {
+    const auto status = api::statusIn<api::AppStatus>(app);
+    if (auto why = whyUnchangeable(app, status); !why.empty()) {
         return base::fail(why);
     }
-    const auto primary = textAt(app, "/status/geo/primary");
+    const auto& primary = status.geo->primary;
     if (primary == regionOf(app)) {
         return base::fail(primary + " is the primary region: run this in the one that is fenced");
     }
-    const int64_t term = termInForce(app);
-    if (highestTerm(app) > term) {
+    const int64_t term = status.geo->term.value_or(0);
+    if (highestTerm(app, status) > term) {
         return base::fail("`geo.primary.term` is ahead of the term in force: in " + primary +
                           ", set `geo.primary` to its own region and a higher term first");
     }
@@ -217,7 +227,7 @@ base::Result<Json> rejoinOf(const Json& app) {
                           ": raise `geo.primary.term` in " + primary + " first");
     }
     Json out{{"region", primary}, {"term", term}};
-    if (base::intAt(app, "/status/geo/forcedTerm") == term) {
+    if (status.geo->forcedTerm == term) {
         out["forceTerm"] = term;
     }
     out["discardTerm"] = term;
@@ -225,14 +235,16 @@ base::Result<Json> rejoinOf(const Json& app) {
 }
 
 std::string lossText(const Json& app, base::WallTime now) {
-    auto out = lagText(regionOf(app), regionSummary(app), now);
-    const auto& clusters = base::arrayAt(app, "/status/geo/clusters");
-    for (const auto& cluster : clusters) {
-        out += "\n  " + (base::boolAt(cluster, "/hasData") == true
-                             ? lagText(clusterTitle(cluster), cluster, now)
-                             : missingCopyText(app, cluster));
+    const auto status = api::statusIn<api::AppStatus>(app);
+    auto out =
+        lagText(regionOf(app), *status.geo, isInSync(status), now, ": " + regionMessage(status));
+    for (const auto& cluster : status.geo->clusters) {
+        out +=
+            "\n  " + (cluster.hasData == true ? lagText(std::format("cluster {}", cluster.number),
+                                                        cluster, cluster.inSync, now)
+                                              : missingCopyText(status, cluster.number));
     }
-    return clusters.empty() ? out : out + "\neach cluster loses its own last writes";
+    return status.geo->clusters.empty() ? out : out + "\neach cluster loses its own last writes";
 }
 
 }  // namespace cli::regions

@@ -3,8 +3,8 @@
 
 #include <cstdint>
 #include <string>
-#include <vector>
 
+#include "api/status/app.h"
 #include "base/clock.h"
 #include "base/json.h"
 #include "base/result.h"
@@ -13,14 +13,17 @@ namespace cli::regions {
 
 std::string regionOf(const base::Json& app);
 
-// Returns the message of the condition RegionsInSync.
-std::string regionMessage(const base::Json& app);
-bool isInSync(const base::Json& app);
+// These three read the condition RegionsInSync.
+api::Condition syncCondition(const api::AppStatus& status);
+std::string regionMessage(const api::AppStatus& status);
+bool isInSync(const api::AppStatus& status);
 
-bool isIn(const base::Json& app, const std::string& state, int64_t term);
+// Whether the region is in `state`, in `term` or a later term.
+bool isIn(const api::AppStatus& status, api::RegionState state, int64_t term = 0);
 
+// The output of `region status`: as JSON for one region, and as a table for a list of ScalableApps.
 base::Json regionSummary(const base::Json& app);
-std::string regionsText(const base::Json& summaries);
+std::string regionsText(const base::Json& apps);
 
 // Returns the spec fields that differ, except regional ones, as {"field", "values": {REGION:
 // VALUE}}.

@@ -1,5 +1,6 @@
 #include "cli/release/canary_command.h"
 
+#include <format>
 #include <iostream>
 #include <string>
 #include <vector>
@@ -16,20 +17,18 @@ namespace cli {
 namespace {
 
 using base::Json;
-using plan::CanaryRecord;
 
 struct CanaryFlags {
     std::string name;
 };
 
 int withCanary(const Globals& globals, const std::string& name,
-               const std::function<int(const NamedApp&, const CanaryRecord&)>& use) {
+               const std::function<int(const NamedApp&, const api::AppStatus&)>& use) {
     return withApp(globals, name, [&](const NamedApp& app) {
         if (base::at(app.json, "/spec/web/canary") == nullptr) {
             return complain(name + " does not test its releases: set `web.canary`", kFailed);
         }
-        const auto* summary = base::at(app.json, "/status/canary");
-        return use(app, summary == nullptr ? CanaryRecord{} : plan::canaryRecordIn(*summary));
+        return use(app, api::statusIn<api::AppStatus>(app.json));
     });
 }
 
@@ -37,33 +36,34 @@ std::string canaryVerbLine(const NamedApp& app, const std::string& verb) {
     return "kubectl scalableapp release " + verb + " " + app.key.name + " -n " + app.key.namespace_;
 }
 
-std::string canaryStatusText(const NamedApp& app, const CanaryRecord& record) {
+std::string canaryStatusText(const NamedApp& app, const api::CanaryStatus& record) {
     if (record.release.empty()) {
         return app.key.name + ": no release to test\n";
     }
-    std::string out = app.key.name + ": " + base::oneLine(record.image) + ": " + record.step;
+    std::string out = std::format("{}: {}: {}", app.key.name, base::oneLine(record.image),
+                                  api::word(record.step));
     out += record.reason.empty() ? "\n" : " (" + record.reason + ")\n";
     if (!record.message.empty()) {
         out += base::oneLine(record.message) + "\n";
     }
-    if (record.step == plan::canary_step::kTesting) {
+    if (record.step == api::CanaryStep::Testing) {
         out += std::to_string(record.percent) + " % of the visitors get it; the test ends at " +
                base::formatTime(record.endsAt);
         out += record.isInDoubt() ? ", or up to " + std::to_string(plan::kLongestOvertime.count()) +
                                         " s later while the result is unclear\n"
                                   : "\n";
-    } else if (record.step == plan::canary_step::kSuspended) {
+    } else if (record.step == api::CanaryStep::Suspended) {
         out += "the test starts again after the maintenance\n";
     }
     if (record.percent > 0) {
-        const auto row = [](const char* side, const plan::VisitorCounts& counts) {
+        const auto row = [](const char* side, const api::VisitorCounts& counts) {
             return std::vector<std::string>{
                 side, std::to_string(counts.visitors), std::to_string(counts.failed),
                 std::to_string(counts.slow), std::to_string(counts.rejected)};
         };
         out += "\n" + alignedTable({{"RELEASE", "VISITORS", "FAILED", "SLOW", "4XX"},
-                                    row("new", record.ofNew),
-                                    row("old", record.ofOld)});
+                                    row("new", *record.ofNew),
+                                    row("old", *record.ofOld)});
     }
     std::string next;
     for (const std::string verb : {"promote", "abort", "retry"}) {
@@ -75,36 +75,38 @@ std::string canaryStatusText(const NamedApp& app, const CanaryRecord& record) {
 }
 
 int canaryStatusCommand(const Globals& globals, const CanaryFlags& flags) {
-    return withCanary(globals, flags.name, [&](const NamedApp& app, const CanaryRecord& record) {
-        std::cout << (globals.output == "text" ? canaryStatusText(app, record)
-                                               : render(plan::toJson(record), globals.output));
+    return withCanary(globals, flags.name, [&](const NamedApp& app, const api::AppStatus& status) {
+        std::cout << (globals.output == "text"
+                          ? canaryStatusText(app, *status.canary)
+                          : render(plan::canaryJson(*status.canary), globals.output));
         return kOk;
     });
 }
 
 // Returns why the operator would not act on the request. Empty if it would.
-std::string whyNotRequest(const NamedApp& app, const CanaryRecord& record,
+std::string whyNotRequest(const NamedApp& app, const api::AppStatus& status,
                           const std::string& verb) {
+    const auto& record = *status.canary;
     if (base::viewAt(app.json, "/spec/management") == "Observe") {
         return "the operator only observes: run `kubectl scalableapp resume " + app.key.name +
                "` first";
     }
-    if (base::intAt(app.json, "/status/observedGeneration") <
-        base::intAt(app.json, "/metadata/generation")) {
+    if (status.observedGeneration < base::intAt(app.json, "/metadata/generation")) {
         return "the operator has not seen the last change of the spec yet: try again in a moment";
     }
     if (plan::canaryRequestApplies(verb, record.step)) {
         return "";
     }
-    const bool tooLate = verb == "abort" && plan::canary_step::isAccepted(record.step);
-    return "there is no release to " + verb + " in the step " + record.step +
+    const bool tooLate = verb == "abort" && record.isAccepted();
+    return "there is no release to " + verb + " in the step " + api::word(record.step) +
            (tooLate ? "; to go back: " + canaryVerbLine(app, "rollback")
                     : "; see: " + canaryVerbLine(app, "status"));
 }
 
 int requestOfCanary(const Globals& globals, const CanaryFlags& flags, const std::string& verb) {
-    return withCanary(globals, flags.name, [&](const NamedApp& app, const CanaryRecord& record) {
-        if (const auto why = whyNotRequest(app, record, verb); !why.empty()) {
+    return withCanary(globals, flags.name, [&](const NamedApp& app, const api::AppStatus& status) {
+        const auto& record = *status.canary;
+        if (const auto why = whyNotRequest(app, status, verb); !why.empty()) {
             return complain(flags.name + ": " + why, kFailed);
         }
         api::ScalableApp named;

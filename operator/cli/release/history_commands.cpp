@@ -1,8 +1,11 @@
 #include "cli/release/history_commands.h"
 
+#include <algorithm>
+#include <format>
 #include <iostream>
 #include <vector>
 
+#include "base/text.h"
 #include "cli/common/last_applied.h"
 #include "cli/common/lookup.h"
 #include "cli/common/stored_release.h"
@@ -15,15 +18,11 @@ namespace cli {
 namespace {
 
 using base::Json;
-using base::textAt;
 
-std::string changesOfRelease(const Json& release) {
-    std::string out;
-    for (const auto& change : base::arrayAt(release, "/changes")) {
-        out += (out.empty() ? "" : ", ") + textAt(change, "");
-    }
-    if (const auto number = base::intAt(release, "/returnsTo")) {
-        out += " (as in release " + std::to_string(*number) + ")";
+std::string changesOfRelease(const api::ReleaseEntry& release) {
+    auto out = release.changes ? base::join(*release.changes, ", ") : "";
+    if (release.returnsTo != 0) {
+        out += std::format(" (as in release {})", release.returnsTo);
     }
     return out.empty() ? "-" : out;
 }
@@ -45,23 +44,25 @@ void announceRollback(const std::string& name, const SettingsRollback& rollback)
 std::string releasesTable(const Json& app) {
     std::vector<std::vector<std::string>> rows{
         {"RELEASE", "STARTED", "IMAGE", "MIGRATION", "OUTCOME", "CHANGED"}};
-    for (const auto& release : base::arrayAt(app, "/status/web/releases")) {
-        rows.push_back({std::to_string(base::intAt(release, "/number").value_or(0)),
-                        textAt(release, "/startedAt"), textAt(release, "/image"),
-                        textAt(release, "/migration", "-"), textAt(release, "/outcome"),
-                        changesOfRelease(release)});
+    const auto status = api::statusIn<api::AppStatus>(app);
+    for (const auto& release : status.web->releases) {
+        rows.push_back({std::to_string(release.number),
+                        release.startedAt ? base::formatTime(*release.startedAt) : "",
+                        release.image, release.migration ? api::word(release.migration) : "-",
+                        api::word(release.outcome), changesOfRelease(release)});
     }
     return rows.size() > 1
                ? alignedTable(rows)
-               : "No release of " + textAt(app, "/metadata/name") + " is recorded yet.\n";
+               : "No release of " + base::textAt(app, "/metadata/name") + " is recorded yet.\n";
 }
 
 int releaseListCommand(const Globals& globals, const HistoryFlags& flags) {
     return withApp(globals, flags.name, [&](const NamedApp& app) {
-        std::cout << (globals.output == "text"
-                          ? releasesTable(app.json)
-                          : render({{"releases", base::arrayAt(app.json, "/status/web/releases")}},
-                                   globals.output));
+        auto releases = Json::array();
+        std::ranges::transform(api::statusIn<api::AppStatus>(app.json).web->releases,
+                               std::back_inserter(releases), api::toJson<api::ReleaseEntry>);
+        std::cout << (globals.output == "text" ? releasesTable(app.json)
+                                               : render({{"releases", releases}}, globals.output));
         return kOk;
     });
 }

@@ -2,15 +2,18 @@
 
 #include <algorithm>
 #include <chrono>
+#include <format>
 #include <iostream>
 #include <thread>
 #include <utility>
 
-#include "api/condition.h"
 #include "api/labels.h"
 #include "api/maintenance.h"
+#include "api/object.h"
 #include "base/json.h"
+#include "base/text.h"
 #include "cli/common/lookup.h"
+#include "cli/common/target.h"
 #include "kube/encoding.h"
 #include "plan/common/maintenance.h"
 #include "plan/common/names.h"
@@ -35,9 +38,7 @@ base::Result<std::string> readMaintenancePage(const std::string& file) {
         return refuse("it has " + std::to_string(page->size()) + " bytes; use a page of 1 to " +
                       std::to_string(api::kLongestMaintenancePage));
     }
-    // dumpJson() replaces invalid UTF-8, so a round trip through JSON detects it.
-    const auto again = base::parseJson(base::dumpJson(*page));
-    if (page->contains('\0') || !again || *again != *page) {
+    if (page->contains('\0') || !base::isUtf8(*page)) {
         return refuse("it is not UTF-8 text; save it as UTF-8");
     }
     return page;
@@ -46,26 +47,20 @@ base::Result<std::string> readMaintenancePage(const std::string& file) {
 // Returns a progress message while an active load balancer sends the maintenance page. Otherwise
 // empty.
 kube::ApiResult<std::string> progressOfRemovingPage(const NamedApp& app) {
-    kube::ListOptions options;
-    options.namespace_ = app.key.namespace_;
-    options.labelSelector = std::string(api::kAppLabel) + "=" + app.key.name + "," +
-                            api::kTierLabel + "=" + plan::kBalancerTier;
-    const auto pods = app.client.list({"", "v1", "pods", "Pod", true}, options, {});
+    const auto pods =
+        podsOf(app.client, app.key, std::format("{}={}", api::kTierLabel, plan::kBalancerTier));
     if (!pods) {
-        return base::failWith(pods.error());
+        return std::unexpected(pods.error());
     }
-    const bool sent = std::ranges::any_of(pods->items, [](const kube::ObjectPtr& item) {
-        const Json pod = item->json();
+    const bool sent = std::ranges::any_of(*pods, [](const Json& pod) {
         return plan::servesMaintenancePage(pod) &&
-               base::viewAt(pod, "/status/phase") == "Running" &&
-               base::at(pod, "/metadata/deletionTimestamp") == nullptr;
+               base::viewAt(pod, "/status/phase") == "Running" && !api::isDeleting(pod);
     });
     return std::string(sent ? "waiting for the load balancers to stop sending the page" : "");
 }
 
-void warnIfNotReady(const std::string& name, const Json& app) {
-    const auto conditions = api::parseConditions(base::arrayAt(app, "/status/conditions"));
-    const auto* ready = api::findCondition(conditions, "Ready");
+void warnIfNotReady(const std::string& name, const api::AppStatus& status) {
+    const auto* ready = api::findCondition(status.conditions, "Ready");
     if (ready != nullptr && ready->status != api::kTrue) {
         std::cerr << "warning: the maintenance has ended, but " << name
                   << " is not Ready: " << ready->message << '\n';
@@ -73,13 +68,14 @@ void warnIfNotReady(const std::string& name, const Json& app) {
 }
 
 // Returns what the maintenance change still waits for. Empty once the change is in effect.
-kube::ApiResult<std::string> maintenanceProgress(const NamedApp& named, const Json& app,
-                                                 int64_t generation, bool enabled) {
-    if (base::intAt(app, "/status/observedGeneration").value_or(0) < generation) {
+kube::ApiResult<std::string> maintenanceProgress(const NamedApp& named,
+                                                 const api::AppStatus& status, int64_t generation,
+                                                 bool enabled) {
+    if (status.observedGeneration.value_or(0) < generation) {
         return std::string("waiting for the operator");
     }
-    const auto conditions = api::parseConditions(base::arrayAt(app, "/status/conditions"));
-    const auto* condition = api::findCondition(conditions, enabled ? "InMaintenance" : "Ready");
+    const auto* condition =
+        api::findCondition(status.conditions, enabled ? "InMaintenance" : "Ready");
     if (condition == nullptr) {
         return std::string("the operator does not report it: is it older than this plugin?");
     }
@@ -87,8 +83,7 @@ kube::ApiResult<std::string> maintenanceProgress(const NamedApp& named, const Js
         return std::string();
     }
     // Ready web pods are enough, since a held release keeps `Ready` False while the old one serves.
-    const bool canServe = !enabled && base::intAt(app, "/status/web/ready").value_or(0) > 0;
-    if (canServe) {
+    if (!enabled && status.web->ready > 0) {
         return progressOfRemovingPage(named);
     }
     return condition->message;
@@ -105,22 +100,22 @@ int awaitMaintenance(const Globals& globals, const MaintenanceFlags& flags, cons
         if (!now && !now.error().transient()) {
             return complainOfApp(app.key, now.error());
         }
-        const auto seen = now ? maintenanceProgress(app, (*now)->json(), generation, enabled)
-                              : base::failWith(now.error());
+        const auto status = api::statusIn<api::AppStatus>(now ? (*now)->json() : Json());
+        const auto seen = now ? maintenanceProgress(app, status, generation, enabled)
+                              : std::unexpected(now.error());
         if (!seen && seen.error().is(kube::ErrorKind::Forbidden)) {
             return complain(cannotFollow("`maintenance.enabled` is changed", seen.error()),
                             kFailed);
         }
         const auto progress = seen ? *seen : seen.error().str();
         if (progress.empty()) {
-            const Json done = (*now)->json();
-            for (const auto& warning : base::arrayAt(done, "/status/warnings")) {
-                if (base::viewAt(warning, "/tier") == "maintenance") {
-                    std::cerr << "warning: " << base::textAt(warning, "/message") << '\n';
+            for (const auto& warning : status.warnings) {
+                if (warning.tier == "maintenance") {
+                    std::cerr << "warning: " << warning.message << '\n';
                 }
             }
             if (!enabled) {
-                warnIfNotReady(flags.name, done);
+                warnIfNotReady(flags.name, status);
             }
             std::cout << (text ? flags.name + (enabled ? " is in maintenance\n" : " serves again\n")
                                : render({{"name", flags.name}, {"maintenance", enabled}},

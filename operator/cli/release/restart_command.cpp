@@ -97,9 +97,10 @@ int restartCommand(const Globals& globals, const RestartFlags& flags) {
         return complain("name is required: name a ScalableApp, or use --pending");
     }
     return withApp(globals, flags.name, [&](const NamedApp& app) {
-        if (const auto* ready = api::conditionOf(app.json, "Ready");
-            ready != nullptr && base::viewAt(*ready, "/reason") == plan::kServersTooOld) {
-            return complain(base::textAt(*ready, "/message"), kFailed);
+        const auto status = api::statusIn<api::StatusConditions>(app.json);
+        if (const auto* ready = api::findCondition(status.conditions, "Ready");
+            ready != nullptr && ready->reason == plan::kServersTooOld) {
+            return complain(ready->message, kFailed);
         }
         auto names = restartWorkloads(app.client, app.key, flags.tier);
         if (!names) {

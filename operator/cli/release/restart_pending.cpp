@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <cmath>
+#include <format>
 #include <iostream>
 #include <string>
 #include <thread>
@@ -13,6 +14,7 @@
 #include "api/object.h"
 #include "base/clock.h"
 #include "base/json.h"
+#include "base/text.h"
 #include "cli/common/lookup.h"
 #include "cli/common/tier_lists.h"
 #include "plan/common/annotations.h"
@@ -28,18 +30,16 @@ using base::Json;
 
 kube::ApiResult<std::vector<Json>> workloadsToRestart(kube::Client& client,
                                                       const kube::ObjectKey& app) {
-    kube::ListOptions options;
-    options.namespace_ = app.namespace_;
-    options.labelSelector = std::string(api::kAppLabel) + "=" + app.name;
+    const kube::ListOptions options{
+        .namespace_ = app.namespace_,
+        .labelSelector = std::format("{}={}", api::kAppLabel, app.name)};
     std::vector<Json> out;
     for (const char* kind : {"StatefulSet", "Deployment"}) {
-        const auto found = client.list(*reconcile::childType("apps/v1", kind), options, {});
+        auto found = listAsJson(client, *reconcile::childType("apps/v1", kind), options);
         if (!found) {
-            return base::failWith(found.error());
+            return found;
         }
-        for (const auto& item : found->items) {
-            out.push_back(item->json());
-        }
+        std::ranges::move(*found, std::back_inserter(out));
     }
     return out;
 }
@@ -55,24 +55,28 @@ std::vector<std::string> pendingTiersOf(const std::vector<Json>& workloads) {
     return out;
 }
 
+api::Conditions conditionsOf(const Json& app) {
+    return api::statusIn<api::StatusConditions>(app).conditions;
+}
+
 // Returns why the application is not Ready. Empty if it is Ready.
-std::string whyNotReadyNow(const Json& app) {
-    if (api::hasCondition(app, "Ready")) {
-        return "";
-    }
-    const auto* ready = api::conditionOf(app, "Ready");
-    return "it is not Ready" + (ready == nullptr ? "" : ": " + base::textAt(*ready, "/message"));
+std::string whyNotReadyNow(const api::Conditions& conditions) {
+    const auto* ready = api::findCondition(conditions, "Ready");
+    return ready == nullptr              ? "it is not Ready"
+           : ready->status == api::kTrue ? ""
+                                         : "it is not Ready: " + ready->message;
 }
 
 // Returns the tier whose restart has left the application not Ready, if any. A request clears
 // RestartPending at once, so a second run would otherwise go on and break another application.
-std::string unfinishedTierOf(const Json& app, const std::vector<Json>& workloads) {
+std::string unfinishedTierOf(const api::Conditions& conditions,
+                             const std::vector<Json>& workloads) {
     // Restart annotations stay on their workloads, and must not be blamed for a much later failure.
     constexpr double kMostSecondsApart = 3600;
-    const auto* ready = api::conditionOf(app, "Ready");
+    const auto* ready = api::findCondition(conditions, "Ready");
     base::WallTime since;
-    if (ready == nullptr || api::hasCondition(app, "Ready") ||
-        !base::parseTime(base::textAt(*ready, "/lastTransitionTime"), since)) {
+    if (ready == nullptr || ready->status == api::kTrue ||
+        !base::parseTime(ready->lastTransitionTime, since)) {
         return "";
     }
     std::string out;
@@ -91,14 +95,6 @@ std::string unfinishedTierOf(const Json& app, const std::vector<Json>& workloads
 
 bool isPausedNow(const Json& app) {
     return base::viewAt(app, "/spec/management") == "Observe";
-}
-
-std::string namesOfTiers(const std::vector<std::string>& tiers) {
-    std::string out;
-    for (const auto& tier : tiers) {
-        out += (out.empty() ? "" : ", ") + tier;
-    }
-    return out;
 }
 
 class PendingRestarts {
@@ -131,8 +127,9 @@ class PendingRestarts {
         if (isPausedNow(before)) {
             return end("Skipped", "skipped, because it is paused");
         }
-        const auto unfinished = unfinishedTierOf(before, *workloads);
-        if (const auto why = whyNotReadyNow(before); !why.empty() && unfinished.empty()) {
+        const auto conditions = conditionsOf(before);
+        const auto unfinished = unfinishedTierOf(conditions, *workloads);
+        if (const auto why = whyNotReadyNow(conditions); !why.empty() && unfinished.empty()) {
             return end("Skipped", "skipped, because " + why);
         }
         if (!unfinished.empty()) {
@@ -146,7 +143,7 @@ class PendingRestarts {
         if (flags_.dryRun) {
             return end("Pending",
                        (unfinished.empty() ? "would restart " : "would finish the restart of ") +
-                           namesOfTiers(tiers));
+                           base::join(tiers, ", "));
         }
         std::vector<std::string> done;
         while (!tiers.empty()) {
@@ -158,10 +155,8 @@ class PendingRestarts {
                       << std::flush;
             if (const auto why = isUnderWay ? awaitTier(key, tier) : restartTier(key, tier);
                 !why.empty()) {
-                return end("Failed", std::string("the restart of ")
-                                         .append(tier)
-                                         .append(" has not finished: ")
-                                         .append(why));
+                return end("Failed",
+                           std::format("the restart of {} has not finished: {}", tier, why));
             }
             done.push_back(tier);
             // The list is read again: a pooler's restart is pending only after the database has
@@ -171,14 +166,13 @@ class PendingRestarts {
                 return end("Failed", now.error().message);
             }
             tiers = pendingTiersOf(*now);
-            std::erase_if(tiers,
-                          [&](const auto& one) { return std::ranges::count(done, one) > 0; });
+            std::erase_if(tiers, [&](const auto& one) { return std::ranges::contains(done, one); });
             out["tiers"] = done;
             for (const auto& next : tiers) {
                 out["tiers"].push_back(next);
             }
         }
-        return end("Restarted", "Ready after the restart of " + namesOfTiers(done));
+        return end("Restarted", "Ready after the restart of " + base::join(done, ", "));
     }
 
   private:
@@ -202,7 +196,7 @@ class PendingRestarts {
                     return cannotFollow("the restart is requested", *error);
                 }
             }
-            auto why = app ? whyNotReadyNow((*app)->json()) : app.error().str();
+            auto why = app ? whyNotReadyNow(conditionsOf((*app)->json())) : app.error().str();
             if (why.empty() && !workloads) {
                 why = workloads.error().str();
             } else if (why.empty() && std::ranges::any_of(*workloads, [&](const Json& workload) {
@@ -248,7 +242,7 @@ base::Result<std::vector<kube::ObjectKey>> appsWithPendingRestart(const Session&
             if (!workloads) {
                 return base::fail(workloads.error().str());
             }
-            if (!unfinishedTierOf(object, *workloads).empty()) {
+            if (!unfinishedTierOf(conditionsOf(object), *workloads).empty()) {
                 unfinished.push_back(key);
                 continue;
             }

@@ -1,12 +1,14 @@
 #include "cli/release/settings_rollback.h"
 
 #include <algorithm>
-#include <iterator>
+#include <format>
+#include <ranges>
 
-#include "api/release_entry.h"
 #include "api/scalable_app.h"
 #include "api/selection.h"
+#include "base/text.h"
 #include "cli/common/release_notes.h"
+#include "plan/recreate/programs.h"
 #include "plan/release/stored.h"
 
 namespace cli {
@@ -15,30 +17,18 @@ namespace {
 using base::Json;
 using base::textAt;
 
-// Returns the release's entry in `status.web.releases`, or null if the status was lost.
-const Json* entryOfRelease(const Json& app, int64_t number) {
-    for (const auto& entry : base::arrayAt(app, "/status/web/releases")) {
-        if (base::intAt(entry, "/number") == number) {
-            return &entry;
-        }
-    }
-    return nullptr;
-}
-
 // Names the releases that the rollback skips. In an entry without `servedAt`, `Superseded` can also
 // mean a release that served.
-void noteSkippedReleases(const Json& app, SettingsRollback& out) {
-    const auto& entries = base::arrayAt(app, "/status/web/releases");
-    std::string skipped;
-    for (const auto& entry : entries) {
-        const int64_t number = base::intAt(entry, "/number").value_or(0);
-        if (number > out.number && &entry != &entries.back() && !api::isGoodRelease(entry)) {
-            skipped += (skipped.empty() ? "release " : ", ") + std::to_string(number) + " (" +
-                       textAt(entry, "/outcome") + ")";
+void noteSkippedReleases(const std::vector<api::ReleaseEntry>& history, SettingsRollback& out) {
+    std::vector<std::string> skipped;
+    for (const auto& entry : history) {
+        if (entry.number > out.number && &entry != &history.back() && !entry.isGood()) {
+            skipped.push_back(std::format("{} ({})", entry.number, api::word(entry.outcome)));
         }
     }
     if (!skipped.empty()) {
-        out.notes.push_back("this skips " + skipped + "; --to chooses another release");
+        out.notes.push_back(std::format("this skips release {}; --to chooses another release",
+                                        base::join(skipped, ", ")));
     }
 }
 
@@ -93,7 +83,7 @@ void restorePrograms(Json& spec, const std::string& list, const std::vector<std:
     auto programs = Json::array();
     for (auto program : base::arrayAt(spec, "/" + list)) {
         const auto prefix = list + "." + textAt(program, "/name") + ".";
-        const bool isNewer = std::ranges::count(paths, prefix + "name") > 0;
+        const bool isNewer = std::ranges::contains(paths, prefix + "name");
         if (!isNewer) {
             restoreProgram(program, prefix, paths, then);
         }
@@ -202,13 +192,13 @@ Json patchToSpec(const Json& app, const Json& spec) {
 
 std::string tiersOnlyIn(const Json& settings, const Json& other) {
     const auto pointer = std::string("/") + plan::release_fact::kTiers;
-    std::string out;
+    std::vector<std::string> out;
     for (const auto& tier : base::arrayAt(settings, pointer)) {
-        if (std::ranges::count(base::arrayAt(other, pointer), tier) == 0) {
-            out += (out.empty() ? "`" : ", `") + textAt(tier, "") + "`";
+        if (!std::ranges::contains(base::arrayAt(other, pointer), tier)) {
+            out.push_back(std::format("`{}`", textAt(tier, "")));
         }
     }
-    return out;
+    return base::join(out, ", ");
 }
 
 void noteWhatIsNotRestored(const Json& after, const Json& then, SettingsRollback& out) {
@@ -237,8 +227,32 @@ void noteWhatIsNotRestored(const Json& after, const Json& then, SettingsRollback
     }
 }
 
-base::Result<SettingsRollback> rollbackTo(const Json& app, const Json& now,
-                                          const plan::RecordedRelease& release, const Json* store) {
+// Adds the warnings about the schema and about downtime, and finds a migration that broke the release.
+void noteRisks(const api::ScalableApp& from, const api::ScalableApp& to, SettingsRollback& out) {
+    bool migrated = false;
+    for (const auto& entry : from.status.web->releases) {
+        if (entry.number > out.number && entry.migration) {
+            migrated = true;
+            out.brokenBy = entry.migration == api::MigrationState::BreaksPrevious ? entry.number
+                                                                                  : out.brokenBy;
+        }
+    }
+    // Many programs migrate the schema at startup, so this note does not depend on `migration`.
+    if (!migrated && (from.database || from.externalDatabase) && from.web.image != to.web.image) {
+        out.notes.push_back(std::format("the database keeps its schema, also if {} has changed it",
+                                        from.web.image));
+    }
+    if (plan::interruptsFor(from, to)) {
+        out.notes.push_back(noteOnInterruption(to));
+    }
+    if (migrated) {
+        out.notes.emplace_back("the database keeps what later migrations have changed");
+    }
+}
+
+base::Result<SettingsRollback> rollbackTo(const Json& app, const api::ScalableApp& present,
+                                          const Json& now, const plan::RecordedRelease& release,
+                                          const Json* store) {
     const auto& then = release.settings;
     auto restored = app;
     restored["spec"] = restoredSpec(app.at("spec"), now, then);
@@ -273,23 +287,8 @@ base::Result<SettingsRollback> rollbackTo(const Json& app, const Json& now,
         }
     }
     noteWhatIsNotRestored(after, then, out);
-    std::ranges::move(notesOnRollback(app, restored), std::back_inserter(out.notes));
+    noteRisks(present, *parsed, out);
     return out;
-}
-
-void addMigrationsSince(const Json& app, SettingsRollback& out) {
-    bool migrated = false;
-    for (const auto& entry : base::arrayAt(app, "/status/web/releases")) {
-        const int64_t number = base::intAt(entry, "/number").value_or(0);
-        if (number > out.number && base::at(entry, "/migration") != nullptr) {
-            migrated = true;
-            out.brokenBy = textAt(entry, "/migration") == "BreaksPrevious" ? number : out.brokenBy;
-        }
-    }
-    if (migrated) {
-        std::erase_if(out.notes, [](const auto& note) { return note.starts_with(kSchemaStays); });
-        out.notes.emplace_back("the database keeps what later migrations have changed");
-    }
 }
 
 }  // namespace
@@ -302,23 +301,21 @@ base::Result<SettingsRollback> planRollback(const Json& app,
         return base::fail(parsed.error().message);
     }
     const auto now = plan::releaseSettings(*parsed);
-    std::string known;
-    for (size_t count = releases.size(); count > 0; --count) {
-        const auto* release = &releases[count - 1];
-        known += (known.empty() ? "" : ", ") + std::to_string(release->number);
-        const auto* entry = entryOfRelease(app, release->number);
-        if (number == 0 ? entry != nullptr && !api::isGoodRelease(*entry)
-                        : release->number != number) {
+    const auto& history = parsed->status.web->releases;
+    const auto newestFirst = std::views::reverse(releases);
+    for (const auto& release : newestFirst) {
+        // A release has no entry if the status was lost.
+        const auto entry = std::ranges::find(history, release.number, &api::ReleaseEntry::number);
+        if (number == 0 ? entry != history.end() && !entry->isGood() : release.number != number) {
             continue;
         }
-        auto out = rollbackTo(app, now, *release, store);
+        auto out = rollbackTo(app, *parsed, now, release, store);
         if (!out) {
             return out;
         }
         if (!out->changes.empty()) {
-            addMigrationsSince(app, *out);
             if (number == 0) {
-                noteSkippedReleases(app, *out);
+                noteSkippedReleases(history, *out);
             }
             return out;
         }
@@ -331,6 +328,8 @@ base::Result<SettingsRollback> planRollback(const Json& app,
         return base::fail("no earlier release of " + parsed->name +
                           " is recorded: deploy the earlier manifest");
     }
+    const auto known =
+        base::join(newestFirst, ", ", [](const auto& one) { return std::to_string(one.number); });
     return base::fail((number == 0 ? parsed->name + " has no other release that was rolled out"
                                    : "release " + std::to_string(number) + " is not recorded") +
                       "; --to takes one of: " + known);

@@ -49,7 +49,7 @@ int runClient(const Target& target, const ClientFlags& flags, const ClientProgra
 
 int psqlCommand(const Globals& globals, const ClientFlags& flags) {
     return withTarget(globals, flags.name, [&](const Target& target) {
-        const auto map = plan::shardMapOf(target.app.lastStatus);
+        const auto& map = target.app.status.sharding->shards;
         const auto name = plan::shardName(flags.shard.value_or(0));
         const auto* shard = flags.shard ? plan::findShard(map, name) : nullptr;
         if (flags.shard && (shard == nullptr || !shard->cluster)) {

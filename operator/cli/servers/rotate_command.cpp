@@ -8,17 +8,18 @@
 #include <set>
 
 #include "api/labels.h"
+#include "base/text.h"
 #include "cli/common/interrupt.h"
 #include "cli/common/pod_state.h"
 #include "cli/common/tier_lists.h"
 #include "cli/release/restart_command.h"
 #include "cli/servers/login_followers.h"
 #include "cli/servers/rotation.h"
+#include "cli/status/causes.h"
 #include "plan/common/job_runs.h"
 #include "plan/database/bundle.h"
 #include "plan/database/regions/regions.h"
 #include "plan/pooler/binding.h"
-#include "plan/release/candidate.h"
 #include "plan/rotated_logins.h"
 #include "reconcile/password_rotations.h"
 #include "reconcile/passwords.h"
@@ -133,7 +134,7 @@ class Rotation {
         }
         for (const auto& region : regions_) {
             if (region.target != &target &&
-                std::ranges::count(region.secrets, secret.name, &FollowedSecret::name) > 0) {
+                std::ranges::contains(region.secrets, secret.name, &FollowedSecret::name)) {
                 return region.target;
             }
         }
@@ -310,8 +311,7 @@ std::string whyRegionsCannotRotate(const Target& target, bool hasPeer) {
         return target.app.name +
                " has no second region: leave out --peer-context and --peer-namespace";
     }
-    const auto* sync = api::findCondition(target.app.conditions, plan::kRegionsCondition);
-    if (sync != nullptr && sync->status == api::kTrue) {
+    if (isTrue(target.app.status, plan::kRegionsCondition)) {
         return "";
     }
     return "the regions are not in sync, so a new password would not reach both: see `kubectl "
@@ -324,10 +324,10 @@ int rotateIn(const std::vector<const Target*>& targets, const Globals& globals,
     std::vector<RotatedRegion> all;
     for (const auto* one : targets) {
         const auto& target = *one;
-        if (const auto step = base::textAt(target.app.remembered.canary, "/step");
-            !step.empty() && step != plan::canary_step::kIdle &&
-            !plan::canary_step::isAccepted(step)) {
-            return complain(flags.name + " has a release in the canary step " + step +
+        if (const auto& canary = *target.app.status.canary;
+            canary.step != api::CanaryStep::Idle && !canary.isAccepted()) {
+            return complain(flags.name + " has a release in the canary step " +
+                                api::word(canary.step) +
                                 ", and the pods of the previous one would miss the new passwords: "
                                 "wait for the promotion, or go back with `kubectl scalableapp "
                                 "release rollback " +
@@ -361,14 +361,14 @@ int rotateIn(const std::vector<const Target*>& targets, const Globals& globals,
                             "finishes the rotation",
                         interrupted() ? exitCodeOfInterrupt() : kFailed);
     }
-    auto names = Json::array();
-    std::string list;
+    std::vector<std::string> names;
+    names.reserve(all.front().secrets.size());
     for (const auto& secret : all.front().secrets) {
         names.push_back(secret.name);
-        list += (list.empty() ? "" : ", ") + secret.name;
     }
     std::cout << (globals.output == "text"
-                      ? "new passwords are in force, and the old ones are refused: " + list + "\n"
+                      ? "new passwords are in force, and the old ones are refused: " +
+                            base::join(names, ", ") + "\n"
                       : render({{"name", flags.name}, {"secrets", names}}, globals.output));
     return kOk;
 }

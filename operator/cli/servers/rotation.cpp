@@ -34,11 +34,12 @@ base::Result<Json> adding(const Json& secret, const std::string& password) {
     const bool redis = valueOf(secret, "type") == "redis";
     const Login from{redis ? "default" : valueOf(secret, "username"), valueOf(secret, "password")};
     if (!redis && from.user != "app" && from.user != "app_b") {
-        return base::failWith(unusable(secret, "has a `username` of your own: only `app` rotates"));
+        return std::unexpected(
+            unusable(secret, "has a `username` of your own: only `app` rotates"));
     }
     if (from.password.empty() ||
         std::ranges::any_of(from.password, [](unsigned char c) { return c <= ' '; })) {
-        return base::failWith(
+        return std::unexpected(
             unusable(secret, "needs a `password` without spaces and line ends: correct it first"));
     }
     const Login to{redis ? from.user : from.user == "app" ? "app_b" : "app", password};
@@ -64,7 +65,7 @@ base::Result<Json> switched(const Json& secret) {
     Login from;
     Login to;
     if (!(words >> step >> from.user >> from.password >> to.user >> to.password)) {
-        return base::failWith(unusable(secret, "has a damaged key `rotation`: remove that key"));
+        return std::unexpected(unusable(secret, "has a damaged key `rotation`: remove that key"));
     }
     Json out{{"rotation", rotationValue(kSwitched, from, to)},
              {"password", kube::base64Encode(to.password)}};

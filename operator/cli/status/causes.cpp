@@ -2,26 +2,28 @@
 
 namespace cli {
 
-plan::Told rootCauseOf(const base::Json& app) {
-    const auto conditions = api::parseConditions(base::arrayAt(app, "/status/conditions"));
-    const auto* ready = api::findCondition(conditions, "Ready");
+bool isTrue(const api::AppStatus& status, const std::string& type) {
+    const auto* condition = api::findCondition(status.conditions, type);
+    return condition != nullptr && condition->status == api::kTrue;
+}
+
+api::CauseStatus rootCauseOf(const api::AppStatus& status) {
+    const auto* ready = api::findCondition(status.conditions, "Ready");
     if (ready == nullptr || ready->status == api::kTrue) {
         return {};
     }
-    const auto* fields = base::at(app, "/status/rootCause");
-    return fields != nullptr ? plan::causeInStatus(*fields)
-                             : plan::Told{.reason = ready->reason, .cause = ready->message};
+    return status.rootCause ? *status.rootCause
+                            : api::CauseStatus{.reason = ready->reason, .message = ready->message};
 }
 
-plan::Told causeOfTier(const base::Json& app, const std::string& tier,
-                       const api::Condition& condition) {
-    for (const auto& fields : base::arrayAt(app, "/status/causes")) {
-        if (auto told = plan::causeInStatus(fields);
-            told.tier == tier && told.reason == condition.reason) {
-            return told;
+api::CauseStatus causeOfTier(const api::AppStatus& status, const std::string& tier,
+                             const api::Condition& condition) {
+    for (const auto& cause : status.causes) {
+        if (cause.tier == tier && cause.reason == condition.reason) {
+            return cause;
         }
     }
-    return {.tier = tier, .reason = condition.reason, .cause = condition.message};
+    return {.tier = tier, .reason = condition.reason, .message = condition.message};
 }
 
 }  // namespace cli

@@ -4,16 +4,18 @@
 
 #include <string>
 
-#include "api/condition.h"
-#include "plan/root_cause.h"
+#include "api/status/app.h"
 
 namespace cli {
 
+// Whether the condition is present and True.
+bool isTrue(const api::AppStatus& status, const std::string& type);
+
 // Returns why Ready is False. All fields are empty while Ready is True or missing.
-plan::Told rootCauseOf(const base::Json& app);
+api::CauseStatus rootCauseOf(const api::AppStatus& status);
 
 // Returns the cause behind a tier's `condition`, or else the condition's own reason and message.
-plan::Told causeOfTier(const base::Json& app, const std::string& tier,
-                       const api::Condition& condition);
+api::CauseStatus causeOfTier(const api::AppStatus& status, const std::string& tier,
+                             const api::Condition& condition);
 
 }  // namespace cli

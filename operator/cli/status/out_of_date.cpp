@@ -1,11 +1,13 @@
 #include "cli/status/out_of_date.h"
 
 #include <chrono>
+#include <format>
 #include <map>
 
 #include "api/labels.h"
 #include "api/object.h"
 #include "api/pod.h"
+#include "base/text.h"
 #include "cli/common/pod_state.h"
 
 namespace cli {
@@ -29,31 +31,30 @@ bool wasUnreadyBefore(const base::Json& pod, base::WallTime limit) {
 
 }  // namespace
 
-std::string whyOutOfDate(const base::Json& app, const std::vector<base::Json>& pods,
+std::string whyOutOfDate(const api::AppStatus& status, const std::vector<base::Json>& pods,
                          base::WallTime now) {
-    struct PodCounts {
+    struct SeenPods {
         int64_t all = 0;
         int64_t ready = 0;
         int64_t longUnready = 0;
     };
-    std::map<std::string, PodCounts> tiers;
+    std::map<std::string, SeenPods> tiers;
     for (const auto& pod : pods) {
         auto& counts = tiers[labelOf(pod, api::kTierLabel)];
         ++counts.all;
         counts.ready += api::isReadyPod(pod) ? 1 : 0;
         counts.longUnready += wasUnreadyBefore(pod, now - kLongestStatusLag) ? 1 : 0;
     }
-    std::string out;
+    auto reported = status.podCounts();
+    std::vector<std::string> out;
     for (const auto& [tier, counts] : tiers) {
-        const auto stored = base::intAt(app, "/status/" + tier + "/ready").value_or(0);
+        const auto stored = reported[tier].ready.value_or(0);
         // A missing pod alone proves nothing, because it may have been deleted just now.
         if (counts.longUnready > 0 && stored > counts.all - counts.longUnready) {
-            out.append(out.empty() ? "ready pods: " : "; ")
-                .append(tier + " has " + std::to_string(counts.ready))
-                .append(", not " + std::to_string(stored));
+            out.push_back(std::format("{} has {}, not {}", tier, counts.ready, stored));
         }
     }
-    return out;
+    return out.empty() ? "" : "ready pods: " + base::join(out, "; ");
 }
 
 }  // namespace cli

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "api/status/app.h"
 #include "base/clock.h"
 #include "base/json.h"
 
@@ -16,7 +17,7 @@ inline constexpr const char* kOutOfDateRemedy =
 
 // Describes the contradiction, as in "ready pods: database has 1, not 3". Empty if the pods agree
 // with the status or have only just changed.
-std::string whyOutOfDate(const base::Json& app, const std::vector<base::Json>& pods,
+std::string whyOutOfDate(const api::AppStatus& status, const std::vector<base::Json>& pods,
                          base::WallTime now);
 
 }  // namespace cli

@@ -32,15 +32,16 @@ std::string ofTiers(const std::string& reason) {
 const plan::Failure* explained(const std::string& reason, const Where& where) {
     const auto* byLog =
         where.lastWords.empty() ? nullptr : plan::failureOf(plan::Source::Log, "", where.lastWords);
-    return byLog != nullptr && reason == byLog->reason ? byLog
-                                                       : plan::failureIn(reason, where.told.cause);
+    return byLog != nullptr && reason == byLog->reason
+               ? byLog
+               : plan::failureIn(reason, where.cause.message);
 }
 
 std::string ofFailure(const plan::Failure& failure, const Where& where) {
-    const auto& told = where.told;
+    const auto& cause = where.cause;
     bool fromLog = failure.source == plan::Source::Log;
     std::string fix =
-        fromLog || told.fix.empty() ? plan::fixFor(failure.fix, where.tier) : told.fix;
+        fromLog || cause.fix.empty() ? plan::fixFor(failure.fix, where.tier) : cause.fix;
     // Nobody sets port and path of the operator's own programs.
     if (failure.source == plan::Source::Probe && where.tier != "web") {
         fix.clear();
@@ -51,24 +52,27 @@ std::string ofFailure(const plan::Failure& failure, const Where& where) {
     }
     std::string all = "-l " + podSelector(where.app, where.tier);
     std::string logs = where.pod == nullptr
-                           ? all + (told.container.empty() ? "" : " -c " + told.container)
-                           : logsOf(*where.pod, told.container);
+                           ? all + (cause.container.empty() ? "" : " -c " + cause.container)
+                           : logsOf(*where.pod, cause.container);
     plan::fillIn(command, "$LOGS", logs);
     plan::fillIn(command, "$POD",
                  where.pod == nullptr ? all : textAt(*where.pod, "/metadata/name"));
     plan::fillIn(command, "$NODE",
-                 where.pod == nullptr ? told.node : textAt(*where.pod, "/spec/nodeName"));
+                 where.pod == nullptr ? cause.node : textAt(*where.pod, "/spec/nodeName"));
     return (fix.empty() ? "see why" : fix) + ": " + command;
 }
 
 }  // namespace
 
-std::string logsOf(const Json& pod, const std::string& container) {
-    std::string out = textAt(pod, "/metadata/name");
-    out += container.empty() ? "" : " -c " + container;
+bool hasEndedBefore(const Json& pod, const std::string& container) {
     const auto status =
         container.empty() ? api::mainContainerStatus(pod) : api::containerStatus(pod, container);
-    return out + (status.lastExit ? " --previous" : "");
+    return status.lastExit.has_value();
+}
+
+std::string logsOf(const Json& pod, const std::string& container) {
+    return textAt(pod, "/metadata/name") + (container.empty() ? "" : " -c " + container) +
+           (hasEndedBefore(pod, container) ? " --previous" : "");
 }
 
 std::string remedyFor(const std::string& reason, const Where& where) {

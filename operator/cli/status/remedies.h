@@ -11,9 +11,9 @@ namespace cli {
 struct Where {
     std::string namespace_;
     std::string app;
-    std::string tier = {};       // empty if the problem is not about one tier
-    plan::Told told = {};        // the cause (causes.h), which is more specific than the reason
-    std::string lastWords = {};  // the last output of the program that ended, if known
+    std::string tier = {};        // empty if the problem is not about one tier
+    api::CauseStatus cause = {};  // from causes.h; more specific than the reason
+    std::string lastWords = {};   // the last output of the program that ended, if known
     // A pod with this failure. If null, the suggested command covers all pods of the tier.
     const base::Json* pod = nullptr;
 };
@@ -21,6 +21,10 @@ struct Where {
 // Returns a one-line remedy, with a command where there is one. Empty if the user only has to wait,
 // or if the reason is unknown.
 std::string remedyFor(const std::string& reason, const Where& where);
+
+// Whether the container has restarted, so that its previous log shows why it ended. An empty name
+// selects the main container.
+bool hasEndedBefore(const base::Json& pod, const std::string& container);
 
 // Returns the `kubectl logs` arguments that show the container that ended: `POD -c CONTAINER
 // --previous`, without the parts that do not apply.

@@ -5,6 +5,7 @@
 #include "api/labels.h"
 #include "api/pod.h"
 #include "base/json.h"
+#include "base/text.h"
 #include "cli/common/pod_state.h"
 #include "cli/common/tier_lists.h"
 
@@ -82,11 +83,8 @@ CheckedSecrets checkSecrets(kube::Client& client, const std::string& namespace_,
 }
 
 std::string uncheckedSecretsText(const std::vector<std::string>& forbidden) {
-    std::string names;
-    for (const auto& name : forbidden) {
-        names += (names.empty() ? "" : ", ") + name;
-    }
-    return "whether pods have older values of a Secret: you may not read " + names;
+    return "whether pods have older values of a Secret: you may not read " +
+           base::join(forbidden, ", ");
 }
 
 std::string changedSecretWarning(const std::string& secret, const kube::ObjectKey& app) {

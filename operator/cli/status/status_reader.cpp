@@ -9,6 +9,7 @@
 
 #include "api/labels.h"
 #include "chaos/model/kinds.h"
+#include "cli/common/lookup.h"
 #include "cli/pods/missing_log.h"
 #include "cli/status/operator_presence.h"
 #include "cli/status/out_of_date.h"
@@ -20,18 +21,9 @@ namespace cli {
 namespace {
 
 // The timeout of a DNS lookup.
-constexpr std::chrono::seconds kNamePatience{3};
+constexpr std::chrono::seconds kDnsLookupTimeout{3};
 constexpr std::chrono::seconds kSecretsEvery{30};
 constexpr std::chrono::seconds kOperatorCheckEvery{10};
-
-std::vector<base::Json> trees(const kube::ObjectList& list) {
-    std::vector<base::Json> out;
-    out.reserve(list.items.size());
-    for (const auto& object : list.items) {
-        out.push_back(object->json());
-    }
-    return out;
-}
 
 // Returns each node's zone. The map is empty if the user may not read nodes, which is not an error.
 std::map<std::string, std::string> zones(kube::Client& client) {
@@ -56,7 +48,7 @@ std::string digits(const kube::Address& address) {
 
 NameLookup lookUp(const std::string& host) {
     NameLookup out{.host = host, .addresses = {}, .problem = ""};
-    auto until = std::chrono::steady_clock::now() + kNamePatience;
+    auto until = std::chrono::steady_clock::now() + kDnsLookupTimeout;
     auto found = kube::resolve(host, 80, until, {});
     if (!found) {
         out.problem = found.error().is(kube::ErrorKind::Timeout) ? "" : found.error().message;
@@ -86,12 +78,14 @@ std::string lastLines(kube::Client& client, const std::string& namespace_, const
 StatusReader::StatusReader(kube::Client& client, kube::ObjectKey key)
     : client_(client), key_(std::move(key)) {}
 
-kube::ApiResult<AppStatus> StatusReader::read() {
+kube::ApiResult<AppSnapshot> StatusReader::read() {
     auto app = client_.get(reconcile::scalableApps(), key_, {});
     if (!app) {
-        return base::failWith(app.error());
+        return std::unexpected(app.error());
     }
-    auto host = publicName((*app)->json());
+    auto object = (*app)->json();
+    const auto status = api::statusIn<api::AppStatus>(object);
+    auto host = publicName(object, status);
     if (host.empty()) {
         lookup_.reset();
     } else if (!lookup_ || lookup_->host != host) {
@@ -100,28 +94,27 @@ kube::ApiResult<AppStatus> StatusReader::read() {
     kube::ListOptions ours;
     ours.namespace_ = key_.namespace_;
     ours.labelSelector = std::string(api::kAppLabel) + "=" + key_.name;
-    auto services = client_.list(*reconcile::childType("v1", "Service"), ours, {});
+    auto services = listAsJson(client_, *reconcile::childType("v1", "Service"), ours);
     if (!services) {
-        return base::failWith(services.error());
+        return std::unexpected(services.error());
     }
-    auto pods = client_.list(*reconcile::childType("v1", "Pod"), ours, {});
+    auto pods = listAsJson(client_, *reconcile::childType("v1", "Pod"), ours);
     if (!pods) {
-        return base::failWith(pods.error());
+        return std::unexpected(pods.error());
     }
     // The zones are read again when a pod is on a new node, such as one that an autoscaler added.
-    const auto onNewNode = [&](const kube::ObjectPtr& pod) {
-        const auto node = base::textAt(pod->json(), "/spec/nodeName");
+    const auto onNewNode = [&](const base::Json& pod) {
+        const auto node = base::textAt(pod, "/spec/nodeName");
         return !node.empty() && seenNodes_.insert(node).second;
     };
-    if (std::ranges::count_if(pods->items, onNewNode) > 0) {
+    if (std::ranges::count_if(*pods, onNewNode) > 0) {
         zoneOfNode_ = zones(client_);
     }
-    auto object = (*app)->json();
-    Evidence evidence{.services = trees(*services),
-                      .pods = trees(*pods),
+    Evidence evidence{.services = std::move(*services),
+                      .pods = std::move(*pods),
                       .zoneOfNode = zoneOfNode_,
                       .lookup = lookup_};
-    if (auto program = failingProgram(object, evidence.pods)) {
+    if (auto program = failingProgram(status, evidence.pods)) {
         evidence.log = lastLines(client_, key_.namespace_, *program);
     }
     // A watch checks the Secrets only rarely, because audit logs record each read of a Secret.
@@ -146,8 +139,8 @@ kube::ApiResult<AppStatus> StatusReader::read() {
             view.warnings.push_back("chaos schedule " + schedule.name + ": " + schedule.problem);
         }
     }
-    view.outOfDate = whyOutOfDate(object, evidence.pods, base::systemClock().wall());
-    return AppStatus{
+    view.outOfDate = whyOutOfDate(status, evidence.pods, base::systemClock().wall());
+    return AppSnapshot{
         .app = std::move(object), .pods = std::move(evidence.pods), .view = std::move(view)};
 }
 

@@ -15,7 +15,7 @@
 
 namespace cli {
 
-struct AppStatus {
+struct AppSnapshot {
     base::Json app;
     std::vector<base::Json> pods;
     AppView view;
@@ -25,7 +25,7 @@ class StatusReader {
   public:
     StatusReader(kube::Client& client, kube::ObjectKey key);
 
-    kube::ApiResult<AppStatus> read();
+    kube::ApiResult<AppSnapshot> read();
 
   private:
     kube::Client& client_;

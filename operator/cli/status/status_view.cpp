@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <format>
 
 #include "api/labels.h"
 #include "api/pod.h"
@@ -64,18 +65,10 @@ bool isInDigits(const std::string& text) {
            text.find_first_not_of("0123456789.") == std::string::npos;
 }
 
-std::string listed(const std::vector<std::string>& words) {
-    std::string out;
-    for (const auto& word : words) {
-        out += (out.empty() ? "" : ", ") + word;
-    }
-    return out;
-}
-
 // From outside: the name that visitors ask for. Inside the cluster a Service has its name by
 // itself.
-Hop nameHop(const base::Json& app, const std::optional<NameLookup>& lookup,
-            const base::Json* service) {
+Hop nameHop(const base::Json& app, const std::string& entry,
+            const std::optional<NameLookup>& lookup, const base::Json* service) {
     if (!lookup) {
         auto text = [&](const char* pointer) { return base::stringAt(app, pointer).value_or(""); };
         std::string name = text("/metadata/name") + "." + text("/metadata/namespace") + ".svc";
@@ -89,13 +82,10 @@ Hop nameHop(const base::Json& app, const std::optional<NameLookup>& lookup,
         hop.detail = hop.works ? lookup->host + ", no name server answers here" : lookup->problem;
         return hop;
     }
-    hop.detail += " is " + listed(lookup->addresses);
-    auto entry = base::stringAt(app, "/status/exposure/address").value_or("");
+    hop.detail += " is " + base::join(lookup->addresses, ", ");
     // A commercial CDN in front has addresses of its own.
     bool direct = base::arrayAt(app, "/spec/cdn/providers").empty() && !entry.empty();
-    const auto& found = lookup->addresses;
-    if (direct && isInDigits(entry) &&
-        std::find(found.begin(), found.end(), entry) == found.end()) {
+    if (direct && isInDigits(entry) && !std::ranges::contains(lookup->addresses, entry)) {
         hop.works = false;
         hop.detail += ", the entry point is " + entry;
     }
@@ -104,19 +94,19 @@ Hop nameHop(const base::Json& app, const std::optional<NameLookup>& lookup,
 
 // The pod that the cause names. If that is gone or has recovered, another that fails so, else one
 // that is not ready; null: there is none.
-const base::Json* podOf(const plan::Told& told, const std::vector<base::Json>& pods) {
+const base::Json* podOf(const api::CauseStatus& cause, const std::vector<base::Json>& pods) {
     for (const auto& pod : pods) {
-        if (base::textAt(pod, "/metadata/name") == told.pod && !api::isReadyPod(pod)) {
+        if (base::textAt(pod, "/metadata/name") == cause.pod && !api::isReadyPod(pod)) {
             return &pod;
         }
     }
     const base::Json* out = nullptr;
     for (const auto& pod : pods) {
-        if (labelOf(pod, api::kTierLabel) != told.tier || api::isReadyPod(pod)) {
+        if (labelOf(pod, api::kTierLabel) != cause.tier || api::isReadyPod(pod)) {
             continue;
         }
-        auto cause = plan::causeOfPod(pod);
-        if (cause && cause->reason == told.reason && cause->container == told.container) {
+        auto own = plan::causeOfPod(pod);
+        if (own && own->reason == cause.reason && own->container == cause.container) {
             return &pod;
         }
         out = out == nullptr ? &pod : out;
@@ -149,43 +139,44 @@ std::string remedyOfName(const AppView& view, const base::Json& app) {
         return "point the name's DNS records to the entry point: kubectl scalableapp export dns " +
                view.name + " -n " + view.namespace_;
     }
-    return "create a DNS record for " + publicName(app) + " that leads to " +
-           base::stringAt(app, "/status/exposure/address")
-               .value_or("the external address of the Service, Ingress or Gateway");
+    const auto& entry = view.status.exposure->address;
+    return "create a DNS record for " + publicName(app, view.status) + " that leads to " +
+           (!entry.empty() ? entry : "the external address of the Service, Ingress or Gateway");
 }
 
 // What is wrong with a hop, by the condition that tells of it.
 std::string remedyOfHop(const AppView& view, const base::Json& app, const Hop& hop) {
     if (hop.name == "dns") {
-        return publicName(app).empty() ? "" : remedyOfName(view, app);
+        return publicName(app, view.status).empty() ? "" : remedyOfName(view, app);
     }
-    const auto* condition = api::findCondition(view.conditions, hop.condition);
+    const auto* condition = api::findCondition(view.status.conditions, hop.condition);
     return condition == nullptr
                ? ""
-               : remedyFor(condition->reason, {.namespace_ = view.namespace_,
-                                               .app = view.name,
-                                               .tier = hop.tier,
-                                               .told = causeOfTier(app, hop.tier, *condition)});
+               : remedyFor(condition->reason,
+                           {.namespace_ = view.namespace_,
+                            .app = view.name,
+                            .tier = hop.tier,
+                            .cause = causeOfTier(view.status, hop.tier, *condition)});
 }
 
-std::string remedyOfRootCause(const AppView& view, const plan::Told& told,
+std::string remedyOfRootCause(const AppView& view, const api::CauseStatus& cause,
                               const Evidence& evidence) {
-    const auto* ready = api::findCondition(view.conditions, "Ready");
+    const auto* ready = api::findCondition(view.status.conditions, "Ready");
     if (ready == nullptr || view.ready) {
         return "";
     }
     Where where{.namespace_ = view.namespace_,
                 .app = view.name,
-                .tier = told.tier,
-                .told = told,
+                .tier = cause.tier,
+                .cause = cause,
                 .lastWords = evidence.log,
-                .pod = podOf(told, evidence.pods)};
+                .pod = podOf(cause, evidence.pods)};
     auto out = remedyFor(ready->reason, where);
-    return out.empty() ? remedyFor(told.reason, where) : out;
+    return out.empty() ? remedyFor(cause.reason, where) : out;
 }
 
 std::string remedyOfCondition(const AppView& view, const char* type, const char* status) {
-    const auto* condition = api::findCondition(view.conditions, type);
+    const auto* condition = api::findCondition(view.status.conditions, type);
     return condition == nullptr || condition->status != status
                ? ""
                : remedyFor(condition->reason, {.namespace_ = view.namespace_, .app = view.name});
@@ -198,10 +189,8 @@ std::string remedyOfFirstBroken(const AppView& view, const base::Json& app) {
 }
 
 // `remedy`: of the root cause. A pod that only starts has one too: to look at it.
-bool isOnItsWay(const AppView& view, const plan::Told& told, const std::string& remedy) {
-    const auto* reconciling = api::findCondition(view.conditions, "Reconciling");
-    return reconciling != nullptr && reconciling->status == api::kTrue &&
-           (remedy.empty() || told.reason == "Starting");
+bool isOnItsWay(const AppView& view, const api::CauseStatus& cause, const std::string& remedy) {
+    return isTrue(view.status, "Reconciling") && (remedy.empty() || cause.reason == "Starting");
 }
 
 // About the root cause, by the deepest reason that has a remedy.
@@ -218,7 +207,7 @@ std::string whatToDo(const AppView& view, const base::Json& app, const std::stri
     return "";
 }
 
-std::string rollbackOf(const AppView& view, const plan::Told& told, const base::Json& app) {
+std::string rollbackOf(const AppView& view, const api::CauseStatus& cause, const base::Json& app) {
     auto asked = base::textAt(app, "/spec/web/image");
     auto runs = [&](bool ready, bool newImage) {
         return std::any_of(view.pods.begin(), view.pods.end(), [&](const PodRow& pod) {
@@ -226,7 +215,7 @@ std::string rollbackOf(const AppView& view, const plan::Told& told, const base::
         });
     };
     bool helps =
-        !view.rootCause.empty() && told.tier == "web" && runs(false, true) && runs(true, false);
+        !view.rootCause.empty() && cause.tier == "web" && runs(false, true) && runs(true, false);
     return helps ? "kubectl scalableapp release rollback " + view.name + " -n " + view.namespace_
                  : "";
 }
@@ -236,7 +225,7 @@ std::optional<Hop> hopOf(const plan::Tier& tier, const base::Json& app, const Ap
     if (tier.hop == nullptr) {
         return std::nullopt;
     }
-    plan::HopEvidence seen{.app = app, .conditions = view.conditions, .restWorks = restWorks};
+    plan::HopEvidence seen{.app = app, .status = view.status, .restWorks = restWorks};
     for (const auto& pod : view.pods) {
         bool ours = pod.tier == tier.name;
         seen.pods += ours ? 1 : 0;
@@ -264,7 +253,7 @@ void followPath(const base::Json& app, const Evidence& evidence,
         }
     }
     const auto* service = publicService(app, evidence.services);
-    view.path.push_back(nameHop(app, evidence.lookup, service));
+    view.path.push_back(nameHop(app, view.status.exposure->address, evidence.lookup, service));
     view.path.insert(view.path.end(), outside.rbegin(), outside.rend());
     view.path.push_back(serviceHop(service));
     view.path.insert(view.path.end(), inside.rbegin(), inside.rend());
@@ -272,24 +261,19 @@ void followPath(const base::Json& app, const Evidence& evidence,
         std::find_if(view.path.begin(), view.path.end(), [](const Hop& hop) { return !hop.works; });
     // A proxy takes no requests while no web pod is ready, through no fault of its own.
     const auto web = std::ranges::find(view.path, "web", &Hop::name);
-    const auto cause = rootCauseOf(app).tier;
-    if (web != view.path.end() && !web->works && !cause.empty() &&
+    const auto blamed = rootCauseOf(view.status).tier;
+    if (web != view.path.end() && !web->works && !blamed.empty() &&
         broken >= view.path.end() - std::ssize(inside)) {
         broken = std::find_if(broken, web,
-                              [&](const Hop& hop) { return !hop.works && hop.tier == cause; });
+                              [&](const Hop& hop) { return !hop.works && hop.tier == blamed; });
     }
     view.firstBroken = broken == view.path.end() ? "" : broken->name;
 }
 
-std::string singlePoint(const base::Json& entry) {
-    std::string out = base::stringAt(entry, "/tier").value_or("");
-    for (const char* part : {"/what", "/why"}) {
-        auto found = base::stringAt(entry, part);
-        if (found) {
-            out += (out.empty() ? "" : ": ") + *found;
-        }
-    }
-    return out;
+std::string singlePoint(const api::SinglePoint& point) {
+    std::vector parts{point.tier, point.what, point.why};
+    std::erase(parts, "");
+    return base::join(parts, ": ");
 }
 
 // --- text
@@ -335,7 +319,7 @@ std::string podsTable(const AppView& view, base::WallTime now) {
 
 std::string conditionsTable(const AppView& view, base::WallTime now) {
     std::vector<std::vector<std::string>> rows{{"CONDITION", "STATUS", "FOR", "REASON", "MESSAGE"}};
-    for (const auto& condition : view.conditions) {
+    for (const auto& condition : view.status.conditions) {
         rows.push_back({condition.type, condition.status, age(condition.lastTransitionTime, now),
                         condition.reason, condition.message});
     }
@@ -346,18 +330,14 @@ std::string conditionsTable(const AppView& view, base::WallTime now) {
 // deadline is listed only while it runs.
 std::string operationLines(const AppView& view, base::WallTime now) {
     std::string out;
-    for (const auto& operation : view.operations) {
-        base::WallTime started;
-        base::WallTime deadline;
-        if (base::parseTime(base::textAt(operation, "/startedAt"), started) &&
-            (!base::parseTime(base::textAt(operation, "/deadline"), deadline) ||
-             now < deadline + std::chrono::hours(1))) {
-            const auto set = base::textAt(operation, "/set");
-            out += "  " + base::textAt(operation, "/kind") + " of " + set.substr(0, set.find('/')) +
-                   ", started " +
-                   base::formatAge(std::chrono::floor<std::chrono::seconds>(now - started)) +
-                   " ago: " + base::textAt(operation, "/step") + ": " +
-                   base::textAt(operation, "/message") + "\n";
+    for (const auto& operation : view.status.operations) {
+        if (operation.startedAt &&
+            (!operation.deadline || now < *operation.deadline + std::chrono::hours(1))) {
+            out += std::format("  {} of {}, started {} ago: {}: {}\n", api::word(operation.kind),
+                               operation.set.substr(0, operation.set.find('/')),
+                               base::formatAge(std::chrono::floor<std::chrono::seconds>(
+                                   now - *operation.startedAt)),
+                               operation.step, operation.message);
         }
     }
     return out;
@@ -365,21 +345,20 @@ std::string operationLines(const AppView& view, base::WallTime now) {
 
 }  // namespace
 
-std::string publicName(const base::Json& app) {
-    return base::at(app, "/status/exposure") == nullptr
-               ? ""
-               : base::stringAt(app, "/spec/loadBalancer/host").value_or("");
+std::string publicName(const base::Json& app, const api::AppStatus& status) {
+    return status.exposure ? base::textAt(app, "/spec/loadBalancer/host") : "";
 }
 
-std::optional<Program> failingProgram(const base::Json& app, const std::vector<base::Json>& pods) {
-    const auto told = rootCauseOf(app);
-    const auto* pod = told.reason == "CrashLoopBackOff" ? podOf(told, pods) : nullptr;
+std::optional<Program> failingProgram(const api::AppStatus& status,
+                                      const std::vector<base::Json>& pods) {
+    const auto cause = rootCauseOf(status);
+    const auto* pod = cause.reason == "CrashLoopBackOff" ? podOf(cause, pods) : nullptr;
     if (pod == nullptr) {
         return std::nullopt;
     }
     return Program{.pod = base::textAt(*pod, "/metadata/name"),
-                   .container = told.container,
-                   .endedBefore = logsOf(*pod, told.container).ends_with("--previous")};
+                   .container = cause.container,
+                   .endedBefore = hasEndedBefore(*pod, cause.container)};
 }
 
 AppView viewOf(const base::Json& app, const Evidence& evidence,
@@ -387,17 +366,16 @@ AppView viewOf(const base::Json& app, const Evidence& evidence,
     AppView view;
     view.name = base::stringAt(app, "/metadata/name").value_or("");
     view.namespace_ = base::stringAt(app, "/metadata/namespace").value_or("");
-    view.stage = base::stringAt(app, "/status/stage").value_or("");
+    view.status = api::statusIn<api::AppStatus>(app);
     view.deleting = base::at(app, "/metadata/deletionTimestamp") != nullptr;
-    view.conditions = api::parseConditions(base::arrayAt(app, "/status/conditions"));
-    const auto* ready = api::findCondition(view.conditions, "Ready");
-    view.ready = ready != nullptr && ready->status == api::kTrue;
-    const auto told = rootCauseOf(app);
-    auto remedy = remedyOfRootCause(view, told, evidence);
+    const auto* ready = api::findCondition(view.status.conditions, "Ready");
+    view.ready = isTrue(view.status, "Ready");
+    const auto cause = rootCauseOf(view.status);
+    auto remedy = remedyOfRootCause(view, cause, evidence);
     if (ready != nullptr && !view.ready) {
-        auto& line = isOnItsWay(view, told, remedy) ? view.progress : view.rootCause;
+        auto& line = isOnItsWay(view, cause, remedy) ? view.progress : view.rootCause;
         // What mends it stands below.
-        line = told.cause.empty() ? ready->reason : told.cause;
+        line = cause.message.empty() ? ready->reason : cause.message;
         view.lastWords = lastLine(app, evidence.log);
     }
     for (const auto& pod : evidence.pods) {
@@ -407,25 +385,21 @@ AppView viewOf(const base::Json& app, const Evidence& evidence,
               [](const PodRow& a, const PodRow& b) { return a.name < b.name; });
     followPath(app, evidence, tiers, view);
     view.whatToDo = whatToDo(view, app, remedy);
-    view.rollback = rollbackOf(view, told, app);
-    if (const auto* errors = api::findCondition(view.conditions, "HighErrorRate")) {
+    view.rollback = rollbackOf(view, cause, app);
+    if (const auto* errors = api::findCondition(view.status.conditions, "HighErrorRate")) {
         view.errors = errors->message;
         view.errorsRemedy = remedyOfCondition(view, "HighErrorRate", api::kTrue);
     }
-    if (const auto* maintenance = api::findCondition(view.conditions, "InMaintenance")) {
+    if (const auto* maintenance = api::findCondition(view.status.conditions, "InMaintenance")) {
         view.maintenance = maintenance->message;
     }
-    for (const auto& operation : base::arrayAt(app, "/status/operations")) {
-        view.operations.push_back(operation);
-    }
-    for (const auto& warning : base::arrayAt(app, "/status/warnings")) {
-        view.warnings.push_back(base::textAt(warning, "/tier") + ": " +
-                                base::textAt(warning, "/message"));
+    for (const auto& warning : view.status.warnings) {
+        view.warnings.push_back(warning.tier + ": " + warning.message);
     }
     for (const auto& secret : evidence.changedSecrets) {
         view.warnings.push_back(changedSecretWarning(secret, {view.namespace_, view.name}));
     }
-    for (const auto& entry : base::arrayAt(app, "/status/singlePointsOfFailure")) {
+    for (const auto& entry : view.status.singlePointsOfFailure) {
         view.singlePointsOfFailure.push_back(singlePoint(entry));
     }
     return view;
@@ -436,13 +410,14 @@ std::string text(const AppView& view, base::WallTime now, bool colour) {
     std::string state = view.ready ? paint.good("Ready") : paint.bad("not ready");
     if (view.deleting) {
         state = paint.bad("being deleted");
-    } else if (view.conditions.empty()) {
+    } else if (view.status.conditions.empty()) {
         state = paint.bad("no status yet: is the operator running?");
     } else if (!view.outOfDate.empty()) {
         state = paint.bad("status out of date");
     }
     std::string out = paint.title(view.name) + " in " + view.namespace_ + ": " + state +
-                      (view.stage.empty() ? "" : ", growth stage " + view.stage) + "\n";
+                      (view.status.stage.empty() ? "" : ", growth stage " + view.status.stage) +
+                      "\n";
     if (view.operator_.missing) {
         out += paint.bad("✖ no operator is running, so this status may be out of date") +
                "\n  see why: " + view.operator_.remedy + "\n";
@@ -474,11 +449,11 @@ std::string text(const AppView& view, base::WallTime now, bool colour) {
     if (!view.rollback.empty()) {
         out += "  or roll back: " + view.rollback + "\n";
     }
-    if (const auto* pending = api::findCondition(view.conditions, "RestartPending");
+    if (const auto* pending = api::findCondition(view.status.conditions, "RestartPending");
         pending != nullptr && pending->status == api::kTrue) {
         out += "restart pending: " + pending->message + "\n";
     }
-    if (const auto* fix = api::findCondition(view.conditions, "SafetyFixPending")) {
+    if (const auto* fix = api::findCondition(view.status.conditions, "SafetyFixPending")) {
         out += "safety fix: " + fix->message + "\n";
     }
     out += "\n" + paint.title("Traffic") + "\n";
@@ -525,7 +500,7 @@ base::Json json(const AppView& view) {
     base::Json out = {{"name", view.name},
                       {"namespace", view.namespace_},
                       {"ready", view.ready},
-                      {"stage", view.stage},
+                      {"stage", view.status.stage},
                       {"rootCause", view.rootCause},
                       {"progress", view.progress},
                       {"lastWords", view.lastWords},
@@ -533,8 +508,9 @@ base::Json json(const AppView& view) {
                       {"firstBroken", view.firstBroken},
                       {"path", base::Json::array()},
                       {"pods", base::Json::array()},
-                      {"conditions", api::toJson(view.conditions)},
+                      {"conditions", base::Json::array()},
                       {"singlePointsOfFailure", view.singlePointsOfFailure}};
+    out.update(api::toJson(api::StatusConditions{view.status.conditions}));
     if (view.operator_.missing) {
         out["operator"] = {{"running", false}, {"whatToDo", view.operator_.remedy}};
     } else if (!view.operator_.notChecked.empty()) {
@@ -546,8 +522,8 @@ base::Json json(const AppView& view) {
     if (!view.outOfDate.empty()) {
         out["outOfDate"] = {{"message", view.outOfDate}, {"whatToDo", kOutOfDateRemedy}};
     }
-    if (!view.operations.empty()) {
-        out["operations"] = view.operations;
+    for (const auto& operation : view.status.operations) {
+        out["operations"].push_back(api::toJson(operation));
     }
     if (!view.warnings.empty()) {
         out["warnings"] = view.warnings;

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "api/condition.h"
+#include "api/status/app.h"
 #include "base/clock.h"
 #include "base/json.h"
 #include "cli/chaos/schedule_summary.h"
@@ -38,7 +38,7 @@ struct OperatorPresence {
 struct AppView {
     std::string name;
     std::string namespace_;
-    std::string stage;
+    api::AppStatus status;
     bool deleting = false;
     bool ready = false;
     std::string rootCause;     // empty if nothing has failed, or no status is reported yet
@@ -52,8 +52,6 @@ struct AppView {
     std::vector<Hop> path;
     std::string firstBroken;  // the first failing hop of `path`; empty if all work
     std::vector<PodRow> pods;
-    api::Conditions conditions;
-    std::vector<base::Json> operations;              // a copy of `status.operations`
     std::string notChecked;                          // what a missing permission left unchecked
     std::vector<std::string> warnings;               // lines of the form "TIER: MESSAGE"
     std::vector<std::string> singlePointsOfFailure;  // lines such as "web: one replica: ..."
@@ -85,10 +83,11 @@ struct Program {
     std::string container;     // empty if the pod has only one container
     bool endedBefore = false;  // the container has restarted, so its previous log has the crash
 };
-std::optional<Program> failingProgram(const base::Json& app, const std::vector<base::Json>& pods);
+std::optional<Program> failingProgram(const api::AppStatus& status,
+                                      const std::vector<base::Json>& pods);
 
 // Returns the host name to resolve. Empty if the application has no public host name.
-std::string publicName(const base::Json& app);
+std::string publicName(const base::Json& app, const api::AppStatus& status);
 
 // Builds the view. `tiers` is in the order of plan::tiers(), which is the reverse of the request
 // path.

@@ -1,10 +1,10 @@
 #include "cli/traffic/purge_command.h"
 
 #include <chrono>
+#include <format>
 #include <iostream>
 #include <thread>
 
-#include "api/condition.h"
 #include "base/clock.h"
 #include "base/json.h"
 #include "cli/common/lookup.h"
@@ -17,13 +17,10 @@ using base::Json;
 
 constexpr std::chrono::milliseconds kPoll{250};
 
-int finish(const Globals& globals, const Json& app, const std::string& name,
-           const PurgeProgress& progress) {
+int finish(const Globals& globals, const std::string& name, const PurgeProgress& progress) {
     if (globals.output != "text") {
         std::cout << render(
-            {{"name", name},
-             {"epoch", progress.epoch},
-             {"edgesOnEpoch", base::stringAt(app, "/status/cdn/edgesOnEpoch").value_or("")}},
+            {{"name", name}, {"epoch", progress.epoch}, {"edgesOnEpoch", progress.edgesOnEpoch}},
             globals.output);
         return kOk;
     }
@@ -43,10 +40,10 @@ int awaitPurge(const Globals& globals, const PurgeFlags& flags, const NamedApp& 
             return complainOfApp(app.key, now.error());
         }
         if (now) {
-            progress = purgeProgress((*now)->json(), generation);
+            progress = purgeProgress(api::statusIn<api::AppStatus>((*now)->json()), generation);
         }
         if (progress.done) {
-            return finish(globals, (*now)->json(), flags.name, progress);
+            return finish(globals, flags.name, progress);
         }
         if (progress.text != told && globals.output == "text") {
             std::cout << progress.text << std::endl;
@@ -73,17 +70,17 @@ base::Result<Json> purgePatch(const Json& app, const std::string& token) {
     return Json{{"spec", {{"cdn", {{"purgeToken", token}}}}}};
 }
 
-PurgeProgress purgeProgress(const Json& app, int64_t generation) {
+PurgeProgress purgeProgress(const api::AppStatus& status, int64_t generation) {
     PurgeProgress out{.text = "the operator has not seen it yet",
-                      .epoch = base::stringAt(app, "/status/cdn/epoch").value_or("")};
-    if (base::intAt(app, "/status/observedGeneration").value_or(0) < generation) {
+                      .epoch = status.cdn->epoch,
+                      .edgesOnEpoch = status.cdn->edgesOnEpoch};
+    if (status.observedGeneration.value_or(0) < generation) {
         return out;
     }
-    auto conditions = api::parseConditions(base::arrayAt(app, "/status/conditions"));
-    const auto* ready = api::findCondition(conditions, "CDNReady");
+    const auto* ready = api::findCondition(status.conditions, "CDNReady");
     out.done = ready != nullptr && ready->status == api::kTrue;
-    out.text = base::stringAt(app, "/status/cdn/edgesOnEpoch").value_or("0/0") +
-               " edges on epoch " + out.epoch;
+    out.text = std::format("{} edges on epoch {}",
+                           out.edgesOnEpoch.empty() ? "0/0" : out.edgesOnEpoch, out.epoch);
     if (ready != nullptr && !out.done && ready->reason != "Purging") {
         out.text = ready->message;
     }

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string>
 
-#include "base/json_fwd.h"
+#include "api/status/app.h"
 #include "base/result.h"
 #include "cli/common/command.h"
 
@@ -19,13 +19,14 @@ struct PurgeProgress {
     bool done = false;
     std::string text;  // for example "4 of 6 edges on epoch 5e8d..."
     std::string epoch;
+    std::string edgesOnEpoch;
 };
 
 // Returns the patch that starts a purge. Fails if the application has no edges or is paused.
 base::Result<base::Json> purgePatch(const base::Json& app, const std::string& token);
 
 // Returns the purge's progress. `generation` is the application's generation after the patch.
-PurgeProgress purgeProgress(const base::Json& app, int64_t generation);
+PurgeProgress purgeProgress(const api::AppStatus& status, int64_t generation);
 
 int purgeCommand(const Globals& globals, const PurgeFlags& flags);
 

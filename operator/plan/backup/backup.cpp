@@ -5,10 +5,12 @@
 #include "plan/backup/files.h"
 #include "plan/backup/neighbors.h"
 #include "plan/backup/pods.h"
+#include "plan/backup/report.h"
 #include "plan/backup/repository.h"
 #include "plan/backup/state.h"
 #include "plan/backup/volume.h"
 #include "plan/common/children.h"
+#include "plan/common/merge.h"
 #include "plan/common/names.h"
 #include "plan/common/network_policy.h"
 #include "plan/common/polls.h"
@@ -69,14 +71,14 @@ Json policyOf(const Cluster& db, const Observed& observed) {
 
 bool backupIsRunning(const Cluster& db, const Observed& observed) {
     const auto report = repositoryReport(db, observed);
-    const auto files = servesFiles(db) ? filesReport(db, observed) : std::nullopt;
+    const auto files = servesFiles(db) ? backups::reportOf(kFilesPoll, db, observed) : std::nullopt;
     return (report && base::boolAt(*report, "/running").value_or(false)) ||
            (files && base::boolAt(*files, "/running").value_or(false));
 }
 
-std::map<std::string, double> lastBackupTime(const Json& status) {
+std::map<std::string, double> lastBackupTime(const api::AppStatus& status) {
     base::WallTime finished;
-    if (!base::parseTime(base::textAt(status, "/backup/last/finishedAt"), finished)) {
+    if (!base::parseTime(status.backup->last->finishedAt, finished)) {
         return {};
     }
     return {{"", std::chrono::duration<double>(finished.time_since_epoch()).count()}};
@@ -104,9 +106,7 @@ TierIntents backupIntents(const Cluster& db, const Observed& observed) {
         return out;
     }
     out.objects = {serviceOf(db), policyOf(db, observed)};
-    for (auto& workload : *workloads) {
-        out.objects.push_back(std::move(workload));
-    }
+    append(std::move(*workloads), out.objects);
     addFileIntents(db, observed, out);
     markUnusedVolumes(db, observed, out);
     growVolumes(set, view, observed, out);

@@ -1,6 +1,7 @@
 #include "plan/backup/files.h"
 
 #include <algorithm>
+#include <format>
 #include <string>
 #include <utility>
 
@@ -47,29 +48,18 @@ Json copierPolicy(const api::ScalableApp& app, const Observed& observed) {
     return out;
 }
 
-Json copiesIn(const Json& from) {
-    Json out = backups::bounded(from, {"earliest", "earlierUntil"}, {"count"});
-    if (const auto* last = base::at(from, "/last")) {
-        out["last"] = backups::bounded(*last, {"name", "startedAt", "finishedAt"},
-                                       {"files", "bytes", "storedBytes"});
-    }
-    return out;
-}
-
 // Returns `status.backup.files`. While the sidecar cannot list the repository, the status keeps the
 // last listing.
-Json filesSummary(const Cluster& db, const std::optional<Json>& report,
-                  const std::string& location) {
-    const auto* before = base::at(db.remembered.backup.summary, "/files");
-    Json out = Json::object();
+api::FileCopies filesSummary(const api::BackupStatus& before, const std::optional<Json>& report,
+                             const std::string& location) {
+    api::FileCopies out;
     if (report && report->contains("count")) {
-        out = copiesIn(*report);
-    } else if (before != nullptr && db.remembered.backup.location == location) {
-        out = copiesIn(*before);
+        out = backups::bounded(api::fromJson<api::FileCopies>(*report));
+    } else if (before.location == location) {
+        out = *before.files;
     }
-    if (report && base::boolAt(*report, "/running").value_or(false)) {
-        out["running"] = true;
-    }
+    out.running = report && base::boolAt(*report, "/running") == true;
+    out.missedSince.reset();
     return out;
 }
 
@@ -88,14 +78,13 @@ std::optional<Cause> filesProblem(const Cluster& db, const std::optional<Json>& 
 // Returns a cause if the sidecar ran out of memory after the last copy. With cgroup v2 the kernel
 // kills the sidecar together with restic, so only the pod's status shows the failure.
 std::optional<Cause> copierOutOfMemory(const api::ScalableApp& app, const Observed& observed,
-                                       const Json& summary) {
+                                       const api::FileCopies& files) {
     const auto* pod = findChild(observed, "Pod", bucketPodName(app));
     if (pod == nullptr) {
         return std::nullopt;
     }
     const auto copier = api::containerStatus(*pod, kBackupContainer);
-    base::WallTime lastCopy;
-    base::parseTime(base::viewAt(summary, "/last/finishedAt"), lastCopy);
+    const auto lastCopy = backups::timeIn(files.last->finishedAt).value_or(base::WallTime());
     for (const auto& end : {copier.exit, copier.lastExit}) {
         if (end && end->reason == "OOMKilled" && end->finishedAt > lastCopy) {
             return Cause{.reason = "BackupFailed",
@@ -124,34 +113,30 @@ void warnOfManyFiles(const api::ScalableApp& app, const Observed& observed, cons
     const auto bytes = static_cast<int64_t>(memory->nanos() / 1'000'000'000);
     const auto most = std::max(kFewEntries, (bytes - kBaseBytes) / kBytesPerEntry);
     if (entries >= most * 4 / 5) {
-        out.warnings.push_back({.reason = "ManyFiles",
-                                .message = "a folder of the bucket has " + std::to_string(entries) +
-                                           " files, and " + limit +
-                                           " of memory can back up about " +
-                                           std::to_string(most - most % kFewEntries) +
-                                           " in one folder: " + kRaiseCopierMemory});
+        out.warnings.push_back(
+            {.reason = "ManyFiles",
+             .message =
+                 std::format("a folder of the bucket has {} files, and {} of memory can back up "
+                             "about {} in one folder: {}",
+                             entries, limit, most - most % kFewEntries, kRaiseCopierMemory)});
     }
 }
 
 // Returns the time to which the files of an earlier volume can be restored. If the volume was lost
 // together with the database, this is the time in the warning `EarlierDatabase`.
-std::string earlierFilesTime(const Json& files, const Json& database) {
-    auto out = base::textAt(files, "/earlierUntil");
-    const auto ownSince = base::textAt(files, "/earliest");
-    const Json* ofThatTime = nullptr;
-    for (const auto& one : base::arrayAt(database, "/databases")) {
-        ofThatTime = base::textAt(one, "/earliest") <= out ? &one : ofThatTime;
+std::string earlierFilesTime(const api::FileCopies& files, const api::BackupStatus& database) {
+    const api::BackedUpDatabase* ofThatTime = nullptr;
+    for (const auto& one : database.databases) {
+        ofThatTime = one.earliest <= files.earlierUntil ? &one : ofThatTime;
     }
-    if (ofThatTime != nullptr && ofThatTime->contains("replaced") &&
-        (ownSince.empty() || base::textAt(*ofThatTime, "/latest") < ownSince)) {
-        out = base::textAt(*ofThatTime, "/latest");
-    }
-    return out;
+    const bool lostTogether = ofThatTime != nullptr && ofThatTime->replaced &&
+                              (files.earliest.empty() || ofThatTime->latest < files.earliest);
+    return lostTogether ? ofThatTime->latest : files.earlierUntil;
 }
 
-std::string filesProgress(const Json& summary, const std::optional<Json>& report) {
-    if (summary.contains("last")) {
-        return "last copy of the files " + base::textAt(summary, "/last/finishedAt");
+std::string filesProgress(const api::FileCopies& files, const std::optional<Json>& report) {
+    if (files.last) {
+        return "last copy of the files " + files.last->finishedAt;
     }
     const auto waiting =
         report ? backups::messageAt(*report, "/waiting") : "waiting for the bucket's pod";
@@ -160,9 +145,10 @@ std::string filesProgress(const Json& summary, const std::optional<Json>& report
 
 // Returns the warning about copies of an earlier volume. It suggests `restore` only if the database
 // also has a backup from that time.
-Warning earlierFiles(const api::ScalableApp& app, const std::string& until, const Json& database) {
+Warning earlierFiles(const api::ScalableApp& app, const std::string& until,
+                     const api::BackupStatus& database) {
     const auto target = app.name + " -n " + app.namespace_;
-    const auto toRestore = until < base::textAt(database, "/earliest")
+    const auto toRestore = until < database.earliest
                                ? "read it with restic, as docs/backup.md shows"
                                : "kubectl scalableapp restore " + target + " --time " + until;
     return {.reason = "EarlierFiles",
@@ -199,54 +185,44 @@ void addFilePolls(const Cluster& db, const Observed& observed, std::chrono::seco
     if (pod == nullptr || base::viewAt(*pod, "/status/phase") != "Running") {
         return;
     }
-    for (auto& poll : pollEach(
-             {pod}, {.id = kFilesPoll, .port = kFilesPort, .path = "/status", .every = every})) {
-        out.push_back(std::move(poll));
-    }
-}
-
-std::optional<Json> filesReport(const Cluster& db, const Observed& observed) {
-    for (const auto& [pod, answer] : answersTo(observed, kFilesPoll)) {
-        auto report = base::parseJson(answer->body);
-        if (report && base::textAt(*report, "/id") == repositorySettings(db).id) {
-            return std::make_optional<Json>(std::move(report).value());
-        }
-    }
-    return std::nullopt;
+    out.append_range(
+        pollEach({pod}, {.id = kFilesPoll, .port = kFilesPort, .path = "/status", .every = every}));
 }
 
 void reportFiles(const Cluster& db, const Observed& observed, TierState& out) {
     if (!hasFiles(db)) {
         return;
     }
-    const auto report = filesReport(db, observed);
-    Json summary = filesSummary(db, report, base::textAt(out.summary, "/location"));
-    auto late = backups::overdue(
-        db, observed,
-        {.what = "copy of the files",
-         .cronJob = filesName(db.app.name),
-         .missedSince = backups::timeAt(db.remembered.backup.summary, "/files/missedSince")},
-        summary, out.requeueAfter);
+    const auto report = backups::reportOf(kFilesPoll, db, observed);
+    const auto& before = *db.backupStatus();
+    auto& status = out.summary.backup.edit();
+    auto files = filesSummary(before, report, status.location);
+    auto late = backups::overdue(db, observed,
+                                 {.what = "copy of the files",
+                                  .cronJob = filesName(db.app.name),
+                                  .missedSince = before.files->missedSince,
+                                  .lastStartedAt = files.last->startedAt,
+                                  .running = files.running},
+                                 files.missedSince, out.requeueAfter);
     if (report) {
         warnOfManyFiles(db.app, observed, *report, out);
     }
     if (!out.cause) {
-        out.cause = copierOutOfMemory(db.app, observed, summary);
+        out.cause = copierOutOfMemory(db.app, observed, files);
     }
     if (!out.cause) {
         auto problem = filesProblem(db, report);
         out.cause = problem ? std::move(problem) : std::move(late);
     }
-    out.progress += "; " + filesProgress(summary, report);
-    out.serving = out.serving && summary.contains("last") && !out.cause;
-    if (!summary.contains("last")) {
+    out.progress += "; " + filesProgress(files, report);
+    out.serving = out.serving && files.last && !out.cause;
+    if (!files.last) {
         out.doing = "WaitingForFirstBackup";
     }
-    if (summary.contains("earlierUntil")) {
-        out.warnings.push_back(
-            earlierFiles(db.app, earlierFilesTime(summary, out.summary), out.summary));
+    if (!files.earlierUntil.empty()) {
+        out.warnings.push_back(earlierFiles(db.app, earlierFilesTime(files, status), status));
     }
-    out.summary["files"] = std::move(summary);
+    status.files = std::move(files);
 }
 
 }  // namespace plan

@@ -4,7 +4,6 @@
 #pragma once
 
 #include <chrono>
-#include <optional>
 #include <vector>
 
 #include "plan/backup/repository.h"
@@ -15,9 +14,6 @@ void addFileIntents(const Cluster& db, const Observed& observed, TierIntents& ou
 
 void addFilePolls(const Cluster& db, const Observed& observed, std::chrono::seconds every,
                   std::vector<PodRequest>& out);
-
-// Returns the sidecar's report, if the report is about the repository that the spec names.
-std::optional<base::Json> filesReport(const Cluster& db, const Observed& observed);
 
 // Adds `status.backup.files` to `out`. A problem of the database's backups takes precedence.
 void reportFiles(const Cluster& db, const Observed& observed, TierState& out);

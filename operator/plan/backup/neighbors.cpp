@@ -1,6 +1,8 @@
 #include "plan/backup/neighbors.h"
 
 #include <algorithm>
+#include <format>
+#include <functional>
 #include <string>
 
 #include "plan/backup/report.h"
@@ -20,7 +22,7 @@ namespace plan {
 namespace {
 
 using base::Json;
-using base::textAt;
+using Repositories = std::vector<api::OtherRepository>;
 
 // With the value "ignore", this annotation of the database's StatefulSet accepts the empty
 // database. On the ScalableApp it would be committed to Git, and would hide the next data loss.
@@ -36,22 +38,18 @@ bool isMarkedUnused(const Json* claim) {
 
 // Returns the other repositories in a report, without those with unsafe names. Anybody who can
 // write to the bucket can choose these names, and they become part of a suggested command.
-Json neighborsIn(const Json& from) {
-    constexpr size_t kMostNeighbors = 8;
-    Json out = Json::array();
-    for (const auto& one : base::arrayAt(from, "/otherRepositories")) {
-        const auto name = textAt(one, "/name");
-        if (out.size() < kMostNeighbors && !name.empty() &&
-            name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") == std::string::npos) {
-            out.push_back(
-                backups::bounded(one, {"name", "lastBackupAt", "database"}, {"databaseBytes"}));
-        }
-    }
-    return out;
+Repositories neighborsIn(const Json& report) {
+    auto found = api::fromJson<api::BackupStatus>(report);
+    std::erase_if(found.otherRepositories, [](const api::OtherRepository& one) {
+        return one.name.empty() ||
+               one.name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") !=
+                   std::string::npos;
+    });
+    return backups::bounded(found).otherRepositories;
 }
 
-bool isOfEarlierDatabase(const Json& neighbor) {
-    return textAt(neighbor, "/database") == "Earlier";
+bool isOfEarlierDatabase(const api::OtherRepository& neighbor) {
+    return neighbor.database == api::RepositoryRelation::Earlier;
 }
 
 bool ignoresEarlierBackups(const Cluster& db, const Observed& observed) {
@@ -71,42 +69,36 @@ bool hasHadRelease(const api::ScalableApp& app, const Observed& observed) {
     auto volumes = volumesOf(observed, kDatabaseTier);
     std::erase_if(volumes, isMarkedUnused);
     return !liveWebDeployments(observed).empty() || releaseStoreOf(observed) != nullptr ||
-           !app.remembered.release.history.empty() || !jobsOf(observed, kMigrationTier).empty() ||
+           !app.status.web->releases.empty() || !jobsOf(observed, kMigrationTier).empty() ||
            anyPredates(volumes, app);
 }
 
 // Returns the warning about the backups of earlier databases. If there are several, it proposes
 // none, because the newest may be the empty database of an earlier attempt.
-std::string earlierRepositoryText(const Cluster& db, const Json& earlier) {
-    const auto in = " -n " + db.app.namespace_;
+std::string earlierRepositoryText(const Cluster& db, const Repositories& earlier) {
     const auto& newest = earlier.front();
     const bool several = earlier.size() > 1;
-    return std::string("this database started empty, and the bucket has backups of ") +
-           (several ? "several earlier ones" : "an earlier one") + " of this name, the last from " +
-           textAt(newest, "/lastBackupAt") +
-           (newest.contains("databaseBytes") ? "" : " and with another passphrase") +
-           ". To list them: kubectl scalableapp backup list " + db.app.name + in +
-           ". To restore: kubectl scalableapp restore " + db.app.name + in + " --repository " +
-           (several ? "UID" : textAt(newest, "/name")) +
-           ". To keep this database: " + commandToIgnoreBackups(db);
+    return std::format(
+        "this database started empty, and the bucket has backups of {0} of this name, the last "
+        "from {1}{2}. To list them: kubectl scalableapp backup list {3} -n {4}. To restore: "
+        "kubectl scalableapp restore {3} -n {4} --repository {5}. To keep this database: {6}",
+        several ? "several earlier ones" : "an earlier one", newest.lastBackupAt,
+        newest.databaseBytes ? "" : " and with another passphrase", db.app.name, db.app.namespace_,
+        several ? "UID" : newest.name, commandToIgnoreBackups(db));
 }
 
 // Adds the other repositories to the summary. Returns the warning's text if the user has to decide
 // about them, and otherwise an empty string.
 std::string listNeighbors(const Cluster& db, const Observed& observed,
-                          const std::optional<Json>& report, TierState& out) {
-    const auto& before = db.remembered.backup;
-    const bool searched = report && report->contains("otherRepositories");
-    if (!searched && before.location != textAt(out.summary, "/location")) {
-        return "";
+                          const std::optional<Json>& report, api::BackupStatus& out) {
+    const auto& before = *db.backupStatus();
+    if (report && report->contains("otherRepositories")) {
+        out.otherRepositories = neighborsIn(*report);
+    } else if (before.location == out.location) {
+        out.otherRepositories = before.otherRepositories;
     }
-    Json earlier = Json::array();
-    for (const auto& one : neighborsIn(searched ? *report : before.summary)) {
-        out.summary["otherRepositories"].push_back(one);
-        if (isOfEarlierDatabase(one)) {
-            earlier.push_back(one);
-        }
-    }
+    auto earlier = out.otherRepositories;
+    std::erase_if(earlier, std::not_fn(isOfEarlierDatabase));
     return earlier.empty() || ignoresEarlierBackups(db, observed)
                ? ""
                : earlierRepositoryText(db, earlier);
@@ -158,13 +150,12 @@ void markUnusedVolumes(const Cluster& db, const Observed& observed, TierIntents&
 
 void reportNeighbors(const Cluster& db, const Observed& observed, const std::optional<Json>& report,
                      TierState& out) {
-    const auto undecided = listNeighbors(db, observed, report, out);
+    auto& status = out.summary.backup.edit();
+    const auto undecided = listNeighbors(db, observed, report, status);
     if (!undecided.empty()) {
         out.warnings.push_back({.reason = "EarlierRepository", .message = undecided});
-        if (asksAboutEarlierBackups(db, observed)
-                .value_or(db.remembered.backup.summary.contains("decisionNeeded"))) {
-            out.summary["decisionNeeded"] = true;
-        }
+        status.decisionNeeded =
+            asksAboutEarlierBackups(db, observed).value_or(db.backupStatus()->decisionNeeded);
     }
     if (db.number != 0 || !firstReleaseAwaitsBackups(db.app, observed)) {
         return;

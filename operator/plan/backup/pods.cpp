@@ -261,7 +261,7 @@ base::Result<std::vector<Json>> backupWorkloads(const Cluster& db, const Observe
     if (!backup.bucket) {
         members["spec"]["persistentVolumeClaimRetentionPolicy"]["whenDeleted"] = "Retain";
     }
-    const bool hasBackup = observed.assumeServing || db.remembered.backup.exists;
+    const bool hasBackup = observed.assumeServing || db.backupStatus()->last;
     const bool rehearses = backup.rehearsal.enabled && hasBackup;
     // A rehearsal with a node selector is not pinned to the data's CPU architecture, because all
     // the selected nodes may have another architecture.

@@ -1,11 +1,11 @@
 #include "plan/backup/rehearsal.h"
 
-#include <algorithm>
 #include <string>
 
 #include "api/pod.h"
 #include "base/text.h"
 #include "plan/backup/pods.h"
+#include "plan/backup/report.h"
 #include "plan/backup/repository.h"
 #include "plan/common/job_runs.h"
 #include "plan/release/migrated.h"
@@ -15,9 +15,6 @@ namespace {
 
 using base::Json;
 using base::textAt;
-
-constexpr size_t kLongestRehearsalMessage = 400;
-constexpr size_t kLongestLabel = 64;
 
 // Returns the report that operator/patroni/backup/rehearsal.py writes as its termination message.
 Json reportIn(const std::vector<const Json*>& pods) {
@@ -41,46 +38,41 @@ std::string whyItFailed(const Json& job, const std::vector<const Json*>& pods, c
     return exit.empty() ? "its pod was removed" : exit;
 }
 
-Json resultOf(const Json& job, const Observed& observed) {
+api::RehearsalStatus resultOf(const Json& job, const Observed& observed) {
     const auto pods = podsOfJob(job, observed);
     const Json report = reportIn(pods);
     const auto* complete = endedAs(job, "Complete");
     const auto* end = complete != nullptr ? complete : endedAs(job, "Failed");
     const auto message =
         complete != nullptr ? textAt(report, "/result") : whyItFailed(job, pods, report);
-    Json out{{"job", textAt(job, "/metadata/name")},
-             {"passed", complete != nullptr},
-             {"finishedAt", end == nullptr ? "" : textAt(*end, "/lastTransitionTime")},
-             {"message", base::cutUtf8(base::oneLine(message), kLongestRehearsalMessage)}};
-    if (auto seconds = base::intAt(report, "/seconds")) {
-        out["seconds"] = std::max<int64_t>(*seconds, 0);
-    }
-    if (auto backup = textAt(report, "/backup"); !backup.empty()) {
-        out["backup"] = base::cutUtf8(backup, kLongestLabel);
-    }
-    return out;
+    return backups::bounded(api::RehearsalStatus{
+        .job = textAt(job, "/metadata/name"),
+        .passed = complete != nullptr,
+        .message = base::cutUtf8(base::oneLine(message), backups::kLongestMessage),
+        .backup = textAt(report, "/backup"),
+        .finishedAt = end == nullptr ? "" : textAt(*end, "/lastTransitionTime"),
+        .seconds = base::intAt(report, "/seconds")});
 }
 
 }  // namespace
 
-Json lastRehearsal(const Cluster& db, const Observed& observed) {
-    Json out = db.remembered.backup.rehearsal;
+api::Part<api::RehearsalStatus> lastRehearsal(const Cluster& db, const Observed& observed) {
+    const auto& before = db.backupStatus()->rehearsal;
     for (const auto* job : jobsOf(observed, backupTierOf(db))) {
         if (textAt(*job, "/metadata/labels/scalableapp.dev~1role") != kRehearsalRole ||
             !isFinished(*job)) {
             continue;
         }
-        Json result = resultOf(*job, observed);
+        auto result = resultOf(*job, observed);
         // A Job that is already recorded replaces its record only while its pod still has the
         // report.
-        const bool same = textAt(result, "/job") == textAt(out, "/job");
-        if (same ? result.contains("seconds")
-                 : textAt(result, "/finishedAt") >= textAt(out, "/finishedAt")) {
+        if (result.job == before->job ? result.seconds.has_value()
+                                      : result.finishedAt >= before->finishedAt) {
             return result;
         }
         break;
     }
-    return out;
+    return before;
 }
 
 }  // namespace plan

@@ -1,9 +1,9 @@
 #include "plan/backup/report.h"
 
-#include <algorithm>
-
 #include "base/text.h"
 #include "plan/common/children.h"
+#include "plan/common/polls.h"
+#include "plan/common/region.h"
 #include "plan/common/requeue.h"
 
 namespace plan::backups {
@@ -23,25 +23,19 @@ std::string messageAt(const Json& object, const char* pointer) {
     return base::oneLine(base::cutUtf8(textAt(object, pointer), kLongestMessage));
 }
 
-std::optional<base::WallTime> timeAt(const Json& object, const char* pointer) {
+std::optional<base::WallTime> timeIn(std::string_view text) {
     base::WallTime out;
-    return base::parseTime(textAt(object, pointer), out) ? std::optional(out) : std::nullopt;
+    return base::parseTime(text, out) ? std::optional(out) : std::nullopt;
 }
 
-Json bounded(const Json& from, std::initializer_list<const char*> texts,
-             std::initializer_list<const char*> counts) {
-    Json out = Json::object();
-    for (const std::string name : texts) {
-        if (auto value = textAt(from, "/" + name); !value.empty()) {
-            out[name] = base::cutUtf8(value, kLongestValue);
+std::optional<Json> reportOf(const char* poll, const Cluster& db, const Observed& observed) {
+    for (const auto& [pod, answer] : answersTo(observed, poll)) {
+        auto report = base::parseJson(answer->body);
+        if (report && textAt(*report, "/id") == repositorySettings(db).id) {
+            return std::make_optional<Json>(std::move(report).value());
         }
     }
-    for (const std::string name : counts) {
-        if (auto value = base::intAt(from, "/" + name)) {
-            out[name] = std::max<int64_t>(*value, 0);
-        }
-    }
-    return out;
+    return std::nullopt;
 }
 
 std::optional<Cause> reportedProblem(const Json& report) {
@@ -59,24 +53,23 @@ std::optional<Cause> reportedProblem(const Json& report) {
 }
 
 std::optional<Cause> overdue(const Cluster& db, const Observed& observed, const Schedule& schedule,
-                             Json& summary,
+                             std::optional<base::WallTime>& missedSince,
                              std::optional<std::chrono::milliseconds>& requeueAfter) {
-    const auto started = timeAt(summary, "/last/startedAt");
-    if (!started || summary.contains("running")) {
+    const auto started = timeIn(schedule.lastStartedAt);
+    if (!started || schedule.running) {
         return std::nullopt;
     }
     // The extra hour allows for a daily backup with a retention of one day.
     auto due = *started + 24h * db.spec.backup->retentionDays + 1h;
     std::string why = "is older than `retentionDays`: shorten `database.backup.schedule`";
     const auto* cronJob = findChild(observed, "CronJob", schedule.cronJob);
-    const auto scheduled =
-        cronJob == nullptr ? std::nullopt : timeAt(*cronJob, "/status/lastScheduleTime");
-    if (scheduled && *scheduled > *started + kClockSkew) {
+    const auto scheduled = cronJob == nullptr ? base::WallTime() : lastScheduleOf(*cronJob);
+    if (scheduled > *started + kClockSkew) {
         // The delay counts from the first missed run. Otherwise a frequent schedule would never be
         // overdue.
         const auto& before = schedule.missedSince;
-        const auto missed = before && *before > *started ? *before : *scheduled;
-        summary["missedSince"] = base::formatTime(missed);
+        const auto missed = before && *before > *started ? *before : scheduled;
+        missedSince = missed;
         due = missed + kStartGrace;
         why = "is from before the scheduled run of " + base::formatTime(missed);
     }

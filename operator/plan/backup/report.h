@@ -3,7 +3,6 @@
 
 #include <chrono>
 #include <cstddef>
-#include <initializer_list>
 #include <optional>
 #include <string>
 
@@ -13,15 +12,20 @@
 namespace plan::backups {
 
 inline constexpr size_t kLongestMessage = 400;
-inline constexpr size_t kLongestValue = 64;
 
 std::string messageAt(const base::Json& object, const char* pointer);
 
-std::optional<base::WallTime> timeAt(const base::Json& object, const char* pointer);
+std::optional<base::WallTime> timeIn(std::string_view text);
 
-// Copies the named fields of a pod's report, limited to the bounds of the status schema.
-base::Json bounded(const base::Json& from, std::initializer_list<const char*> texts,
-                   std::initializer_list<const char*> counts);
+// Returns the value as it will be stored, so that messages quote no more of a report than the
+// status has.
+template <api::Declared Status>
+Status bounded(const Status& value) {
+    return api::fromJson<Status>(api::toJson(value));
+}
+
+// Returns the first answer to a poll that is about the repository that the spec names.
+std::optional<base::Json> reportOf(const char* poll, const Cluster& db, const Observed& observed);
 
 std::optional<Cause> reportedProblem(const base::Json& report);
 
@@ -29,12 +33,13 @@ struct Schedule {
     std::string what;  // The name of the work in messages, such as "backup".
     std::string cronJob;
     std::optional<base::WallTime> missedSince;  // the first missed run, from the previous status
+    std::string lastStartedAt;                  // the start of the newest backup
+    bool running = false;
 };
 
-// Returns a cause if the next backup is overdue, judged by `last` and `running` in `summary`. Adds
-// `missedSince` to `summary` if a scheduled run was missed.
+// Returns a cause if the next backup is overdue. Sets `missedSince` if a scheduled run was missed.
 std::optional<Cause> overdue(const Cluster& db, const Observed& observed, const Schedule& schedule,
-                             base::Json& summary,
+                             std::optional<base::WallTime>& missedSince,
                              std::optional<std::chrono::milliseconds>& requeueAfter);
 
 }  // namespace plan::backups

@@ -1,6 +1,6 @@
 #include "plan/backup/repository.h"
 
-#include "plan/common/polls.h"
+#include "plan/backup/report.h"
 #include "plan/database/bundle.h"
 #include "plan/diff.h"
 
@@ -174,13 +174,7 @@ std::vector<SecretMount> bucketMounts(const Cluster& db) {
 }
 
 std::optional<Json> repositoryReport(const Cluster& db, const Observed& observed) {
-    for (const auto& [pod, answer] : answersTo(observed, kBackupPoll)) {
-        auto report = base::parseJson(answer->body);
-        if (report && base::textAt(*report, "/id") == repositorySettings(db).id) {
-            return std::make_optional<Json>(std::move(report).value());
-        }
-    }
-    return std::nullopt;
+    return backups::reportOf(kBackupPoll, db, observed);
 }
 
 DatabaseFeature backupFeature() {

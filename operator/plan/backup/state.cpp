@@ -1,6 +1,7 @@
 #include "plan/backup/state.h"
 
 #include <algorithm>
+#include <format>
 #include <string>
 
 #include "api/condition.h"
@@ -22,35 +23,20 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 using base::textAt;
-using namespace backups;
 using namespace std::chrono_literals;
 
-constexpr size_t kMostGaps = 8;
-constexpr size_t kMostDatabases = 8;
 // A gap stays reported after a new backup has closed it, so that its alert is not missed.
 constexpr auto kReportGapFor = 24h;
 
-Json catalogIn(const Json& from) {
-    Json out = bounded(from, {"earliest", "latest"}, {"count"});
-    if (const auto* last = base::at(from, "/last")) {
-        out["last"] = bounded(*last, {"name", "type", "startedAt", "finishedAt"},
-                              {"databaseBytes", "storedBytes"});
-    }
-    const auto& gaps = base::arrayAt(from, "/gaps");
-    for (size_t i = 0; i < std::min(gaps.size(), kMostGaps); ++i) {
-        if (Json gap = bounded(gaps[i], {"from", "to", "missing"}, {}); gap.contains("from")) {
-            out["gaps"].push_back(std::move(gap));
-        }
-    }
-    const auto& databases = base::arrayAt(from, "/databases");
-    for (size_t i = 0; i < std::min(databases.size(), kMostDatabases); ++i) {
-        auto& added = out["databases"].emplace_back(
-            bounded(databases[i], {"earliest", "latest"}, {"number", "majorVersion"}));
-        if (base::boolAt(databases[i], "/replaced").value_or(false)) {
-            added["replaced"] = true;
-        }
-    }
-    return out;
+// Returns only the fields that list the repository's content.
+api::BackupStatus catalogIn(api::BackupStatus from) {
+    std::erase_if(from.gaps, [](const api::BackupGap& gap) { return gap.from.empty(); });
+    return {.count = from.count,
+            .earliest = from.earliest,
+            .latest = from.latest,
+            .last = from.last,
+            .gaps = from.gaps,
+            .databases = from.databases};
 }
 
 std::string urlOfBucket(const api::Bucket& bucket) {
@@ -68,56 +54,51 @@ contract::ArchiveTag archiveTag(const Cluster& db, const Observed& observed) {
 // Reports the kind of credentials that the backup pod and the primary each use. They can differ,
 // because a webhook may have changed only one of the pods.
 void reportCredentials(const Cluster& db, const Observed& observed,
-                       const std::optional<Json>& report, TierState& out) {
-    for (const auto& [field, kind] :
-         {std::pair{"backupPod", textAt(report.value_or(Json()), "/credentials")},
-          {"primary", archiveTag(db, observed).credentials}}) {
-        if (!kind.empty()) {
-            out.summary["credentials"][field] = base::cutUtf8(kind, kLongestValue);
-        }
+                       const std::optional<Json>& report, api::BackupStatus& out) {
+    const api::BackupCredentials kinds{.backupPod = report ? textAt(*report, "/credentials") : "",
+                                       .primary = archiveTag(db, observed).credentials};
+    if (!kinds.backupPod.empty() || !kinds.primary.empty()) {
+        out.credentials = kinds;
     }
 }
 
 // Returns `status.backup`. While the backup pod cannot list the repository, the status keeps the
 // last listing.
-Json summaryOf(const Cluster& db, const std::optional<Json>& report) {
+api::BackupStatus summaryOf(const Cluster& db, const std::optional<Json>& report) {
     const auto set = backupSet(db);
     const auto& bucket = db.spec.backup->bucket;
     const std::string path = bucket ? repositoryPath(db, *bucket) : "";
     const std::string location =
         bucket ? urlOfBucket(*bucket) + "/" + path : "PVC data-" + set.name + "-0";
-    Json out = Json::object();
+    const auto& before = *db.backupStatus();
+    api::BackupStatus out;
     if (report && report->contains("count")) {
-        out = catalogIn(*report);
-    } else if (db.remembered.backup.location == location) {
-        out = catalogIn(db.remembered.backup.summary);
+        out = catalogIn(backups::bounded(api::fromJson<api::BackupStatus>(*report)));
+    } else if (before.location == location) {
+        out = catalogIn(before);
     }
-    out["location"] = location;
-    out["pod"] = set.name + "-0";
-    if (bucket) {
-        out["path"] = path;
-    }
-    if (report && base::boolAt(*report, "/running").value_or(false)) {
-        out["running"] = true;
-    }
+    out.location = location;
+    out.path = path;
+    out.pod = set.name + "-0";
+    out.running = report && base::boolAt(*report, "/running") == true;
     return out;
 }
 
 std::optional<ExtraCondition> recentGap(base::WallTime now, TierState& out) {
-    const auto& gaps = base::arrayAt(out.summary, "/gaps");
-    const auto closed = gaps.empty() ? std::nullopt : timeAt(gaps.back(), "/to");
+    const auto& gaps = out.summary.backup->gaps;
+    const auto closed = gaps.empty() ? std::nullopt : backups::timeIn(gaps.back().to);
     if (gaps.empty() || (closed && now >= *closed + kReportGapFor)) {
         return std::nullopt;
     }
     if (closed) {
         sooner(out.requeueAfter, untilAfter(*closed + kReportGapFor, now));
     }
-    return ExtraCondition{
-        .type = kArchiveCondition,
-        .reason = "WalMissing",
-        .message = "the archive lacks " + textAt(gaps.back(), "/missing") + ": no moment after " +
-                   textAt(gaps.back(), "/from") + " can be restored until " +
-                   (closed ? base::formatTime(*closed) : "the next backup has finished")};
+    return ExtraCondition{.type = kArchiveCondition,
+                          .reason = "WalMissing",
+                          .message = std::format(
+                              "the archive lacks {}: no moment after {} can be restored until {}",
+                              gaps.back().missing, gaps.back().from,
+                              closed ? base::formatTime(*closed) : "the next backup has finished")};
 }
 
 std::string timeOfTag(int64_t seconds) {
@@ -147,7 +128,7 @@ std::string timeLeftIn(const contract::ArchiveTag& tag) {
 
 ExtraCondition archiveOf(const Cluster& db, const Observed& observed, TierState& out) {
     const auto tag = archiveTag(db, observed);
-    const auto error = base::oneLine(base::cutUtf8(tag.error, kLongestMessage));
+    const auto error = base::oneLine(base::cutUtf8(tag.error, backups::kLongestMessage));
     if (db.spec.backup->keepsServing && tag.id && !tag.keepsServing) {
         out.warnings.push_back(
             {.reason = "WhenStalledNotInForce",
@@ -158,7 +139,7 @@ ExtraCondition archiveOf(const Cluster& db, const Observed& observed, TierState&
     // The primary reports discarded WAL itself, because the backup pod cannot see the gap while the
     // repository is unreachable.
     if (const auto dropped = tag.discardedAt;
-        dropped && timeOfTag(*dropped) > textAt(out.summary, "/last/startedAt")) {
+        dropped && timeOfTag(*dropped) > out.summary.backup->last->startedAt) {
         return {.type = kArchiveCondition,
                 .reason = "WalMissing",
                 .message = "the primary discarded WAL at " + timeOfTag(*dropped) +
@@ -191,23 +172,25 @@ ExtraCondition archiveOf(const Cluster& db, const Observed& observed, TierState&
             .unknown = !archives};
 }
 
-ExtraCondition rehearsalOf(const Json& last) {
-    const bool passed = base::boolAt(last, "/passed").value_or(false);
-    return {.type = kRehearsalCondition,
-            .value = passed,
-            .reason = passed ? "Restored" : "RehearsalFailed",
-            .message = passed ? "backup " + textAt(last, "/backup") + " was restored in " +
-                                    std::to_string(base::intAt(last, "/seconds").value_or(0)) +
-                                    " s, and the query returned " + textAt(last, "/message")
-                              : "Job " + textAt(last, "/job") + ": " + textAt(last, "/message")};
+ExtraCondition rehearsalOf(const api::RehearsalStatus& last) {
+    return {
+        .type = kRehearsalCondition,
+        .value = last.passed,
+        .reason = last.passed ? "Restored" : "RehearsalFailed",
+        .message = last.passed
+                       ? std::format("backup {} was restored in {} s, and the query returned {}",
+                                     last.backup, last.seconds.value_or(0), last.message)
+                       : std::format("Job {}: {}", last.job, last.message)};
 }
 
-std::string progressOf(const Cluster& db, const Json& summary, const std::optional<Json>& report) {
-    if (!summary.contains("last")) {
-        const auto waiting = report ? messageAt(*report, "/waiting") : "waiting for the backup pod";
+std::string progressOf(const Cluster& db, const api::BackupStatus& status,
+                       const std::optional<Json>& report) {
+    if (!status.last) {
+        const auto waiting =
+            report ? backups::messageAt(*report, "/waiting") : "waiting for the backup pod";
         return "no backup yet, " + (waiting.empty() ? "taking the first one" : waiting);
     }
-    return "last backup " + textAt(summary, "/last/finishedAt") +
+    return "last backup " + status.last->finishedAt +
            (db.spec.backup->bucket ? "" : ", on a PVC that does not survive the cluster");
 }
 
@@ -215,7 +198,7 @@ std::string progressOf(const Cluster& db, const Json& summary, const std::option
 // True, so no other event reports them.
 void warnOnce(const ScalableApp& app, const char* type, const std::string& reason,
               const std::string& message, TierState& out) {
-    const auto* before = api::findCondition(app.conditions, type);
+    const auto* before = api::findCondition(app.status.conditions, type);
     if (before == nullptr || before->reason != reason) {
         out.events.push_back(
             {.warning = true, .reason = reason, .action = "Backup", .note = message});
@@ -225,38 +208,40 @@ void warnOnce(const ScalableApp& app, const char* type, const std::string& reaso
 std::optional<Cause> causeOf(const Cluster& db, const Observed& observed,
                              const std::optional<Json>& report, TierState& out) {
     const auto set = backupSet(db);
-    const auto late = overdue(db, observed,
-                              {.what = "backup",
-                               .cronJob = repositoryName(db),
-                               .missedSince = db.remembered.backup.missedSince},
-                              out.summary, out.requeueAfter);
+    auto& status = out.summary.backup.edit();
+    const auto late = backups::overdue(db, observed,
+                                       {.what = "backup",
+                                        .cronJob = repositoryName(db),
+                                        .missedSince = db.backupStatus()->missedSince,
+                                        .lastStartedAt = status.last->startedAt,
+                                        .running = status.running},
+                                       status.missedSince, out.requeueAfter);
     auto ofPod = rootCause(workloadOf(set.name, childrenOf(observed, backupTierOf(db))));
     if (ofPod && !ofPod->starting) {
         return ofPod;
     }
-    if (auto problem = report ? reportedProblem(*report) : std::nullopt) {
+    if (auto problem = report ? backups::reportedProblem(*report) : std::nullopt) {
         return problem;
     }
     return late ? late : growthProblem(set, observeSet(set, observed), observed);
 }
 
 void warnOfReplacedDatabase(const ScalableApp& app, TierState& out) {
-    for (const auto& database : base::arrayAt(out.summary, "/databases")) {
-        if (database.contains("replaced")) {
+    for (const auto& database : out.summary.backup->databases) {
+        if (database.replaced) {
             out.warnings.push_back(
                 {.reason = "EarlierDatabase",
-                 .message = "the repository has backups of an earlier database of this name, which "
-                            "do not expire. To restore it: kubectl scalableapp restore " +
-                            app.name + " -n " + app.namespace_ + " --time " +
-                            textAt(database, "/latest") +
-                            ". To delete them: kubectl scalableapp backup discard " + app.name +
-                            " -n " + app.namespace_});
+                 .message = std::format(
+                     "the repository has backups of an earlier database of this name, which do not "
+                     "expire. To restore it: kubectl scalableapp restore {0} -n {1} --time {2}. To "
+                     "delete them: kubectl scalableapp backup discard {0} -n {1}",
+                     app.name, app.namespace_, database.latest)});
         }
     }
 }
 
 void warnOfExpiry(const ScalableApp& app, const Json& report, TierState& out) {
-    if (const auto kept = messageAt(report, "/keptSound"); !kept.empty()) {
+    if (const auto kept = backups::messageAt(report, "/keptSound"); !kept.empty()) {
         out.warnings.push_back(
             {.reason = "SoundBackupKept",
              .message = "the backup " + kept +
@@ -265,7 +250,7 @@ void warnOfExpiry(const ScalableApp& app, const Json& report, TierState& out) {
                         "discard " +
                         app.name + " -n " + app.namespace_ + " --last-sound"});
     }
-    if (const auto error = messageAt(report, "/expiryError"); !error.empty()) {
+    if (const auto error = backups::messageAt(report, "/expiryError"); !error.empty()) {
         out.warnings.push_back({.reason = "ExpiryFailed",
                                 .message = "expired backups cannot be deleted, so the repository "
                                            "grows; check the permission to delete objects: " +
@@ -279,19 +264,19 @@ TierState backupState(const Cluster& db, const Observed& observed) {
     const auto report = repositoryReport(db, observed);
     TierState out;
     out.settled = true;
-    out.summary = summaryOf(db, report);
-    reportCredentials(db, observed, report, out);
-    out.progress = progressOf(db, out.summary, report);
+    auto& status = out.summary.backup.edit();
+    status = summaryOf(db, report);
+    reportCredentials(db, observed, report, status);
+    out.progress = progressOf(db, status, report);
     out.cause = causeOf(db, observed, report, out);
-    out.serving = out.summary.contains("last") && !out.cause;
-    if (!out.summary.contains("last")) {
+    out.serving = status.last && !out.cause;
+    if (!status.last) {
         out.doing = "WaitingForFirstBackup";
     }
     reportFiles(db, observed, out);
     if (out.cause) {
         warnOnce(db.app, kBackupCondition, out.cause->reason, out.cause->text(kBackupTier), out);
-    } else if (!out.serving || out.summary.contains("running") ||
-               base::at(out.summary, "/files/running") != nullptr) {
+    } else if (!out.serving || status.running || status.files->running) {
         out.pollEvery = 2s;
     }
     out.conditions.push_back(archiveOf(db, observed, out));
@@ -299,9 +284,9 @@ TierState backupState(const Cluster& db, const Observed& observed) {
     warnOfExpiry(db.app, report.value_or(Json::object()), out);
     reportBackupVolume(db, report, out);
     reportNeighbors(db, observed, report, out);
-    if (const Json last = lastRehearsal(db, observed); !last.is_null()) {
-        out.summary["rehearsal"] = last;
-        out.conditions.push_back(rehearsalOf(last));
+    status.rehearsal = lastRehearsal(db, observed);
+    if (status.rehearsal) {
+        out.conditions.push_back(rehearsalOf(*status.rehearsal));
     }
     for (const auto& condition : out.conditions) {
         if (!condition.value && !condition.unknown) {

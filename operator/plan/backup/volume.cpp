@@ -8,16 +8,16 @@
 namespace plan {
 namespace {
 
-std::map<std::string, double> backupUsageIn(const base::Json& status) {
+std::map<std::string, double> backupUsageIn(const api::AppStatus& status) {
     std::map<std::string, double> out;
-    const auto add = [&](const base::Json& cluster) {
-        if (const auto used = base::intAt(cluster, "/backup/usedPercent")) {
-            out["data-" + base::textAt(cluster, "/backup/pod")] = static_cast<double>(*used);
+    const auto add = [&](const api::BackupStatus& backup) {
+        if (backup.usedPercent) {
+            out["data-" + backup.pod] = static_cast<double>(*backup.usedPercent);
         }
     };
-    add(status);
-    for (const auto& cluster : base::arrayAt(status, "/sharding/clusters")) {
-        add(cluster);
+    add(*status.backup);
+    for (const auto& cluster : status.sharding->clusters) {
+        add(*cluster.backup);
     }
     return out;
 }
@@ -28,12 +28,12 @@ void reportBackupVolume(const Cluster& db, const std::optional<base::Json>& repo
                         TierState& out) {
     constexpr int64_t kWarningPercent = 80;
     const auto reported =
-        base::intAt(report ? *report : db.remembered.backup.summary, "/usedPercent");
+        report ? base::intAt(*report, "/usedPercent") : db.backupStatus()->usedPercent;
     if (!reported || !db.spec.backup || db.spec.backup->bucket) {
         return;
     }
     const int64_t used = std::clamp<int64_t>(*reported, 0, 100);
-    out.summary["usedPercent"] = used;
+    out.summary.backup.edit().usedPercent = used;
     if (used >= kWarningPercent) {
         out.warnings.push_back({.reason = "VolumeAlmostFull",
                                 .message = "PVC data-" + backupSet(db).name + "-0 is at least " +

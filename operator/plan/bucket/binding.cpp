@@ -2,6 +2,7 @@
 
 #include <map>
 
+#include "base/text.h"
 #include "plan/bucket/address.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
@@ -110,11 +111,7 @@ std::vector<Binding> bucketBindings(const api::ScalableApp& app) {
 }
 
 std::string bucketBindingNames(const api::ScalableApp& app) {
-    std::string out;
-    for (const auto& [binding, release] : releasesByBinding(app)) {
-        out += (out.empty() ? "" : ",") + binding;
-    }
-    return out;
+    return base::join(releasesByBinding(app), ",", [](const auto& one) { return one.first; });
 }
 
 std::vector<SecretIntent> bucketSecrets(const api::ScalableApp& app, const Observed& observed) {

@@ -63,25 +63,25 @@ TierIntents bucketIntents(const api::ScalableApp& app, const Observed& observed)
 
 // Returns whether the status describes a bucket that the operator runs. An external bucket has no
 // pods to show.
-bool reportsOwnBucket(const Json& app) {
-    return base::at(app, "/status/bucket/url") != nullptr;
+bool reportsOwnBucket(const api::AppStatus& status) {
+    return !status.bucket->url.empty();
 }
 
 std::optional<Hop> bucketHop(const HopEvidence& seen) {
-    return reportsOwnBucket(seen.app) ? hopByCondition(seen, kBucketTier, kBucketCondition)
-                                      : std::nullopt;
+    return reportsOwnBucket(seen.status) ? hopByCondition(seen, kBucketTier, kBucketCondition)
+                                         : std::nullopt;
 }
 
-std::vector<TierRow> bucketRows(const Json& app) {
-    if (!reportsOwnBucket(app)) {
+std::vector<TierRow> bucketRows(const base::Json&, const api::AppStatus& status) {
+    if (!reportsOwnBucket(status)) {
         return {};
     }
     return {TierRow{.title = "Bucket", .engine = "versitygw"}};
 }
 
-std::map<std::string, double> bucketUsage(const Json& status) {
+std::map<std::string, double> bucketUsage(const api::AppStatus& status) {
     std::map<std::string, double> out;
-    if (const auto used = base::intAt(status, "/bucket/usedPercent")) {
+    if (const auto used = status.bucket->usedPercent) {
         out[""] = static_cast<double>(*used);
     }
     return out;

@@ -136,7 +136,7 @@ base::Result<Json> bucketStatefulSet(const api::ScalableApp& app, const SetView&
     // The template is not kept for a pod that never ran, which may be waiting for a corrected
     // image.
     const bool hasRun = countAt(view.statefulSet, "/status/readyReplicas") > 0 ||
-                        app.remembered.bucket.contains("usedPercent") || restoreIsUnderWay(view);
+                        app.status.bucket->usedPercent || restoreIsUnderWay(view);
     return statefulSet(app, bucketSet(app), view,
                        {.replicas = 1,
                         .pod = std::move(*pod),

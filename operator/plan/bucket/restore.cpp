@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <string>
-#include <string_view>
 #include <utility>
 
 #include "api/pod.h"
@@ -11,16 +10,14 @@
 #include "plan/bucket/backup.h"
 #include "plan/bucket/pods.h"
 #include "plan/common/annotations.h"
+#include "plan/database/contract.h"
 
 namespace plan {
 namespace {
 
 using base::Json;
 
-// The prefix of the termination message when operator/patroni/backup/files/restore.py fails.
-constexpr std::string_view kFilesFailed = "restore failed: ";
 constexpr size_t kLongestFilesMessage = 400;
-constexpr size_t kLongestFilesValue = 64;
 // An annotation that the user sets on the StatefulSet to give up an unfinished restore.
 constexpr const char* kAbandonRestore = "scalableapp.dev/abandon-restore";
 
@@ -33,22 +30,6 @@ const Json* restorerStatus(const SetView& view) {
     return api::containerStatusEntry(*view.pods.front(), kRestoreContainer);
 }
 
-// Returns the restore's result for the status, with texts cut to the lengths that the CRD allows.
-Json restoreRecord(const Json& from) {
-    Json out = Json::object();
-    for (const std::string name : {"copy", "takenAt"}) {
-        if (const auto text = base::textAt(from, "/" + name); !text.empty()) {
-            out[name] = base::cutUtf8(text, kLongestFilesValue);
-        }
-    }
-    for (const std::string name : {"files", "gapSeconds"}) {
-        if (const auto number = base::intAt(from, "/" + name)) {
-            out[name] = *number;
-        }
-    }
-    return out;
-}
-
 std::string abandonRestoreCommand(const api::ScalableApp& app) {
     return "kubectl -n " + app.namespace_ + " annotate statefulset " + bucketServiceName(app) +
            " " + kAbandonRestore + "=true";
@@ -58,8 +39,9 @@ std::string abandonRestoreCommand(const api::ScalableApp& app) {
 std::string restorerFailure(const Json& container) {
     for (const std::string state : {"/state/terminated", "/lastState/terminated"}) {
         if (const auto message = base::textAt(container, state + "/message");
-            message.starts_with(kFilesFailed)) {
-            return base::oneLine(message.substr(kFilesFailed.size(), kLongestFilesMessage));
+            message.starts_with(contract::kRestoreFailed)) {
+            return base::oneLine(
+                message.substr(contract::kRestoreFailed.size(), kLongestFilesMessage));
         }
         if (base::textAt(container, state + "/reason") == "OOMKilled") {
             return "restic ran out of memory: raise `database.backup.resources.limits.memory`";
@@ -118,7 +100,7 @@ bool restoreOutlivesSpec(const api::ScalableApp& app, const SetView& view) {
     }
     const auto* container = restorerStatus(view);
     return container != nullptr ? base::intAt(*container, "/state/terminated/exitCode") != 0
-                                : !app.remembered.bucket.contains("restored");
+                                : !app.status.bucket->restored;
 }
 
 void reportFileRestore(const api::ScalableApp& app, const Observed& observed, TierState& out) {
@@ -133,26 +115,25 @@ void reportFileRestore(const api::ScalableApp& app, const Observed& observed, Ti
     } else if (!restoresFiles(app)) {
         return;
     }
-    const auto* before = base::at(app.remembered.bucket, "/restored");
-    Json record = before == nullptr ? Json::object() : restoreRecord(*before);
+    auto record = *app.status.bucket->restored;
     if (const auto* container = restorerStatus(view)) {
         if (base::intAt(*container, "/state/terminated/exitCode") != 0) {
             reportUnfinishedRestore(app, *container, out);
         } else if (auto result =
                        base::parseJson(base::textAt(*container, "/state/terminated/message"))) {
-            record = restoreRecord(*result);
+            record = api::fromJson<api::RestoredFiles>(*result);
         }
     }
-    if (record.empty()) {
+    if (api::toJson(record).empty()) {
         return;
     }
-    if (!record.contains("copy")) {
+    if (record.copy.empty()) {
         out.warnings.push_back(
             {.reason = "NoFilesRestored",
              .message = "the source of `database.restore` has no copy of a bucket's files, so "
                         "none were restored; remove `database.restore` to end this warning"});
     }
-    out.summary["restored"] = std::move(record);
+    out.summary.bucket.edit().restored = std::move(record);
 }
 
 }  // namespace plan

@@ -1,6 +1,7 @@
 #include "plan/bucket/state.h"
 
 #include <algorithm>
+#include <format>
 #include <optional>
 #include <string>
 
@@ -69,11 +70,11 @@ std::optional<Cause> externalSecretProblem(const api::ScalableApp& app, const Ob
     }
     const auto binding = bucketBindings(app).front();
     const auto inSecret = " in Secret " + app.namespace_ + "/" + binding.secret + "\n";
-    std::string keys;
+    const auto keys = base::join(binding.environment, ", ",
+                                 [](const auto& variable) { return "`" + variable.second + "`"; });
     std::string lacking;
     for (const auto& variable : binding.environment) {
         const auto& key = variable.second;
-        keys.append(keys.empty() ? "`" : ", `").append(key).append("`");
         if (messages.contains(("find key " + key).append(inSecret))) {
             lacking = key;
         }
@@ -100,7 +101,7 @@ TierState externalBucketState(const api::ScalableApp& app, const Observed& obser
     // problem.
     out.backpressure = out.cause.has_value();
     out.progress = "bound to the Secret " + secret + ", whose keys are not checked";
-    out.summary = {{"summary", "external"}, {"secretName", secret}};
+    out.summary.bucket = api::BucketStatus{.summary = "external", .secretName = secret};
     return out;
 }
 
@@ -128,13 +129,13 @@ bool gatewayIsReady(const Json* pod) {
 
 // Reports how full the volume is. The last figure is kept while the pod does not respond.
 void reportUsage(const api::ScalableApp& app, const Json& report, TierState& out) {
-    const auto before = base::intAt(app.remembered.bucket, "/usedPercent");
+    const auto before = app.status.bucket->usedPercent;
     const auto reported = base::intAt(report, "/usedPercent");
     if (!before && !reported) {
         return;
     }
     const int64_t used = std::clamp<int64_t>(reported ? *reported : *before, 0, kBucketFullPercent);
-    out.summary["usedPercent"] = used;
+    out.summary.bucket.edit().usedPercent = used;
     if (used == kBucketFullPercent && reported && out.serving) {
         out.serving = false;
         out.settled = false;
@@ -208,9 +209,8 @@ TierState ownBucketState(const api::ScalableApp& app, const Observed& observed) 
     out.doing = unfinished(workload, 1, ready, 1);
     out.settled = out.doing.empty();
     out.cause = rootCause(workload);
-    out.summary = {{"summary", std::to_string(ready) + "/1"},
-                   {"secretName", set.binding},
-                   {"url", bucketUrl(app)}};
+    out.summary.bucket = api::BucketStatus{
+        .summary = std::format("{}/1", ready), .secretName = set.binding, .url = bucketUrl(app)};
     const Json report = volumeReport(app, observed);
     reportUsage(app, report, out);
     reportFileSystem(app, report, out);

@@ -151,8 +151,8 @@ std::vector<Binding> cacheBindings(const ScalableApp& app) {
     return out;
 }
 
-std::vector<TierRow> cacheRows(const base::Json& app) {
-    return rowsOfSets(app, kCacheTier, [](const std::string& id) -> TierRow {
+std::vector<TierRow> cacheRows(const base::Json&, const api::AppStatus& status) {
+    return rowsOfSets(status, kCacheTier, [](const std::string& id) -> TierRow {
         return {.title = id == kSessions ? "Sessions" : "Cache",
                 .engine = "Redis",
                 .set = id,

@@ -1,10 +1,10 @@
 #include "plan/cache/flush.h"
 
 #include <algorithm>
-#include <cstdlib>
 #include <format>
 #include <string>
 
+#include "base/decimal.h"
 #include "plan/cache/embedded.h"
 #include "plan/cache/sets.h"
 #include "plan/common/annotations.h"
@@ -34,20 +34,20 @@ bool isDisposable(const api::ScalableApp& app, const CacheSet& set) {
 }
 
 int64_t flushedTermOf(const base::Json& statefulSet) {
-    return std::strtoll(annotationOf(statefulSet, kFlushedAnnotation).c_str(), nullptr, 10);
+    return base::leadingNumber(annotationOf(statefulSet, kFlushedAnnotation)).value_or(0);
 }
 
 // Returns the term (the number of a change of the primary region) for which the set has yet to be
 // flushed, or 0.
 int64_t unflushedTerm(const api::ScalableApp& app, const CacheSet& set, const Observed& observed) {
-    const auto& region = app.remembered.region;
+    const auto& region = *app.status.geo;
     const int64_t due =
         std::max({region.takeoverTerm > region.flushedTerm ? region.takeoverTerm : 0,
                   // A standby region serves from its own Redis while the primary region is down.
                   otherRegionLeads(app) ? region.term.value_or(0) : 0,
                   // After a forced takeover, the database may have lost rows that the cache still
                   // has.
-                  isDisposable(app, set) ? region.forcedTerm : 0});
+                  isDisposable(app, set) ? region.forcedTerm.value_or(0) : 0});
     const auto* there = statefulSetOf(set, observed);
     return there != nullptr && due > flushedTermOf(*there) ? due : 0;
 }
@@ -73,11 +73,11 @@ std::vector<PodRequest> flushPolls(const api::ScalableApp& app, const CacheSet& 
     if (unflushedTerm(app, set, observed) == 0) {
         return {};
     }
-    return askPrimary(app, set, observed,
-                      {.id = flushPollOf(set),
-                       .path = "",
-                       .body = std::string("GET ") + kFlushedKey + "\r\n",
-                       .every = kFlushPollEvery});
+    return requestsToPrimary(app, set, observed,
+                             {.id = flushPollOf(set),
+                              .path = "",
+                              .body = std::string("GET ") + kFlushedKey + "\r\n",
+                              .every = kFlushPollEvery});
 }
 
 void flushForRegion(const api::ScalableApp& app, const CacheSet& set, const Observed& observed,
@@ -93,7 +93,7 @@ void flushForRegion(const api::ScalableApp& app, const CacheSet& set, const Obse
             out.annotations.push_back(
                 annotationPatch(*statefulSetOf(set, observed), kFlushedAnnotation, term));
         } else {
-            out.commands.append_range(askPrimary(
+            out.commands.append_range(requestsToPrimary(
                 app, set, observed,
                 {.id = "cache/flush", .path = "", .body = flushCommand(app, set, term)}));
         }

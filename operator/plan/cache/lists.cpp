@@ -1,9 +1,10 @@
 #include "plan/cache/lists.h"
 
 #include <algorithm>
-#include <charconv>
+#include <format>
 #include <sstream>
 
+#include "base/decimal.h"
 #include "plan/cache/sets.h"
 #include "plan/common/polls.h"
 #include "plan/common/rollout.h"
@@ -21,8 +22,7 @@ std::vector<PodRequest> listPolls(const api::ScalableApp& app, const Observed& o
     poll.login = operatorLogin(set, observed);
     for (const auto& key : keys) {
         // Each key is sent with a length prefix, so that no key can inject another command.
-        poll.body.append("*2\r\n$4\r\nLLEN\r\n$").append(std::to_string(key.size()));
-        poll.body.append("\r\n").append(key).append("\r\n");
+        poll.body += std::format("*2\r\n$4\r\nLLEN\r\n${}\r\n{}\r\n", key.size(), key);
     }
     return pollEach(readyPodsOf(podsOf(set, observed)), poll);
 }
@@ -32,15 +32,15 @@ Lists listsIn(const PodAnswer& answer) {
     std::istringstream replies(answer.body);
     size_t index = 0;
     for (std::string reply; std::getline(replies, reply); ++index) {
-        uint32_t length = 0;  // a Redis list's length always fits in 32 bits
-        if (!reply.starts_with(':') ||
-            std::from_chars(reply.data() + 1, reply.data() + reply.size(), length).ec !=
-                std::errc()) {
+        // A Redis list's length always fits in 32 bits.
+        const auto length =
+            reply.starts_with(':') ? base::leadingNumber<uint32_t>(reply.substr(1)) : std::nullopt;
+        if (!length) {
             return {
                 .length = std::nullopt,
                 .notAList = reply.starts_with("-WRONGTYPE") ? std::optional(index) : std::nullopt};
         }
-        out.length = out.length.value_or(0) + length;
+        out.length = out.length.value_or(0) + *length;
     }
     return out;
 }

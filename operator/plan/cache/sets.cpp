@@ -181,10 +181,10 @@ std::vector<std::string> addressesOf(const CacheSet& set, const Observed& observ
     return out;
 }
 
-std::vector<PodRequest> askPrimary(const ScalableApp& app, const CacheSet& set,
-                                   const Observed& observed, PodRequest request) {
-    const auto& primaries = app.remembered.primaries;
-    const std::string primary = primaries.contains(set.name) ? primaries.at(set.name) : "";
+std::vector<PodRequest> requestsToPrimary(const ScalableApp& app, const CacheSet& set,
+                                          const Observed& observed, PodRequest request) {
+    const auto reported = std::ranges::find(app.status.sets, set.name, &api::SetStatus::name);
+    const std::string primary = reported == app.status.sets.end() ? "" : reported->primary;
     auto pods = readyPodsOf(podsOf(set, observed));
     std::erase_if(pods,
                   [&](const Json* pod) { return base::textAt(*pod, "/metadata/name") != primary; });

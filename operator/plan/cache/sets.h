@@ -102,8 +102,8 @@ inline std::string loginsSecret(const CacheSet& set) {
 std::vector<std::string> addressesOf(const CacheSet& set, const Observed& observed);
 
 // Returns `request` as Redis commands for the primary of the last status, if that pod is ready.
-std::vector<PodRequest> askPrimary(const api::ScalableApp& app, const CacheSet& set,
-                                   const Observed& observed, PodRequest request);
+std::vector<PodRequest> requestsToPrimary(const api::ScalableApp& app, const CacheSet& set,
+                                          const Observed& observed, PodRequest request);
 
 std::vector<PodRequest> cachePolls(const api::ScalableApp& app, const Observed& observed);
 CacheView viewOf(const CacheSet& set, const Observed& observed);

@@ -1,9 +1,11 @@
 #include "plan/cache/state.h"
 
 #include <algorithm>
+#include <format>
 #include <map>
 
 #include "api/condition.h"
+#include "base/text.h"
 #include "plan/cache/changes.h"
 #include "plan/cache/clients.h"
 #include "plan/cache/fill.h"
@@ -35,7 +37,7 @@ struct SetState {
 
 // When an election has taken too long. Empty while the cache was ready at the last reconcile.
 std::optional<base::WallTime> electionDeadline(const ScalableApp& app) {
-    const auto* before = api::findCondition(app.conditions, kCacheCondition);
+    const auto* before = api::findCondition(app.status.conditions, kCacheCondition);
     base::WallTime since;
     if (before == nullptr || before->status == api::kTrue ||
         !base::parseTime(before->lastTransitionTime, since)) {
@@ -123,7 +125,7 @@ TierState cacheState(const ScalableApp& app, const Observed& observed) {
     out.serving = true;
     int64_t members = 0;
     int64_t ready = 0;
-    std::string primaries;
+    std::vector<std::string> primaries;
     std::optional<Cause> refused;
     for (const auto& asked : runningCacheSets(app, observed)) {
         auto set = scaleStep(asked, observed);
@@ -136,7 +138,7 @@ TierState cacheState(const ScalableApp& app, const Observed& observed) {
         members += set.replicas;
         ready += now.ready;
         if (!now.primary.empty()) {
-            primaries += (primaries.empty() ? "" : ", ") + now.primary;
+            primaries.push_back(now.primary);
         }
         if (set.members > 1) {
             auto points = placesOfAMajority(set, readyPodsOf(childrenOf(set, observed)));
@@ -168,10 +170,10 @@ TierState cacheState(const ScalableApp& app, const Observed& observed) {
         out.cause = out.cause && !out.cause->starting ? out.cause : refused;
     }
     out.progress = countOf(ready, members);
-    out.summary = {{"members", members},
-                   {"ready", ready},
-                   {"summary", std::to_string(ready) + "/" + std::to_string(members)},
-                   {"primary", primaries}};
+    out.summary.cache = api::CacheStatus{.members = members,
+                                         .ready = ready,
+                                         .summary = std::format("{}/{}", ready, members),
+                                         .primary = base::join(primaries, ", ")};
     return out;
 }
 

@@ -1,7 +1,6 @@
 #include "plan/cache/writes.h"
 
-#include <charconv>
-
+#include "base/decimal.h"
 #include "plan/cache/clients.h"
 #include "plan/cache/fill.h"
 #include "plan/common/fill.h"
@@ -27,11 +26,9 @@ std::string writePollOf(const CacheSet& set) {
 }
 
 int64_t infoNumber(const std::string& info, const std::string& label) {
-    int64_t out = 0;
-    if (const size_t at = info.find("\n" + label); at != std::string::npos) {
-        std::from_chars(info.data() + at + 1 + label.size(), info.data() + info.size(), out);
-    }
-    return out;
+    const size_t at = info.find("\n" + label);
+    return at == std::string::npos ? 0
+                                   : base::leadingNumber(&info[at + 1 + label.size()]).value_or(0);
 }
 
 std::string writeRefusalIn(const PodAnswer& answer) {
@@ -47,8 +44,9 @@ std::vector<PodRequest> writePolls(const api::ScalableApp& app, const CacheSet& 
         return writeRefusalIn(answer) + fillDigest(unevictablePercent(answer)) +
                (redisIsNearClientLimit(answer, memoryMiB) ? " clients" : "");
     };
-    return askPrimary(app, set, observed,
-                      {.id = writePollOf(set), .path = "", .body = kWriteCheck, .digest = digest});
+    return requestsToPrimary(
+        app, set, observed,
+        {.id = writePollOf(set), .path = "", .body = kWriteCheck, .digest = digest});
 }
 
 std::optional<Cause> refusedWrites(const CacheSet& set, const Observed& observed) {
@@ -64,8 +62,7 @@ std::optional<Cause> refusedWrites(const CacheSet& set, const Observed& observed
                                      "keys, or raise `cache.memoryMiB`, which is " +
                                          std::to_string(set.memoryMiB)
                                    : "Redis refuses writes because it cannot write to its volume: "
-                                     "raise `cache.storage.sizeGiB`",
-                     .since = ""};
+                                     "raise `cache.storage.sizeGiB`"};
     }
     return std::nullopt;
 }

@@ -1,6 +1,7 @@
 #include "plan/canary/canary.h"
 
 #include <chrono>
+#include <utility>
 
 #include "plan/canary/state.h"
 #include "plan/canary/steps.h"
@@ -52,10 +53,10 @@ base::Result<Json> canaryTemplate(const ScalableApp& app) {
     return pod;
 }
 
-Json canaryDeployment(const ScalableApp& app, const CanaryRecord& record, Json pod) {
+Json canaryDeployment(const ScalableApp& app, const CanaryStatus& record, Json pod) {
     Json out = childOf(app, "apps/v1", "Deployment", canaryName(app), kCanaryTier);
     if (record.isParked()) {
-        out["metadata"]["annotations"][kWithdrawalAnnotation] = base::dumpJson(toJson(record));
+        out["metadata"]["annotations"][kWithdrawalAnnotation] = base::dumpJson(canaryJson(record));
     }
     out["spec"] = {{"selector", {{"matchLabels", selectorFor(app, kCanaryTier)}}},
                    {"progressDeadlineSeconds", app.progressDeadlineSeconds},
@@ -67,7 +68,7 @@ Json canaryDeployment(const ScalableApp& app, const CanaryRecord& record, Json p
     return out;
 }
 
-std::optional<CanaryShare> shareOfRecord(const ScalableApp& app, const CanaryRecord& record) {
+std::optional<CanaryShare> shareOfRecord(const ScalableApp& app, const CanaryStatus& record) {
     if (!record.hasShare() || !app.web.canary) {
         return std::nullopt;
     }
@@ -124,20 +125,16 @@ TierIntents canaryIntents(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
-void recoverWithdrawal(const ScalableApp& app, const Observed& observed, api::Remembered& out) {
-    if (base::at(out.canary, "/step") != nullptr) {
-        return;
-    }
-    if (const auto* deployment = findChild(observed, "Deployment", canaryName(app))) {
-        if (auto record = base::parseJson(annotationOf(*deployment, kWithdrawalAnnotation))) {
-            out.canary = std::move(*record);
+void recoverCanary(const ScalableApp& app, const Observed& observed, api::AppStatus& out) {
+    const auto* deployment = findChild(observed, "Deployment", canaryName(app));
+    if (!out.canary && deployment != nullptr) {
+        if (const auto record = base::parseJson(annotationOf(*deployment, kWithdrawalAnnotation))) {
+            out.canary = api::fromJson<CanaryStatus>(*record);
         }
     }
-}
-
-void recoverCanary(const ScalableApp& app, const Observed& observed, api::Remembered& out) {
-    recoverWithdrawal(app, observed, out);
-    recoverUnmarkedValue(observed, out.canary);
+    if (deploymentsHaveUnmarkedTimeouts(observed)) {
+        out.canary.edit().timeoutsAreUnmarked = true;
+    }
 }
 
 std::vector<PodRequest> canaryPolls(const ScalableApp& app, const Observed& observed) {
@@ -146,27 +143,26 @@ std::vector<PodRequest> canaryPolls(const ScalableApp& app, const Observed& obse
     return hasPods ? sharePolls(observed) : std::vector<PodRequest>();
 }
 
-std::vector<TierRow> canaryRows(const Json& app) {
-    const auto* summary = base::at(app, "/status/canary");
-    const auto record = summary == nullptr ? CanaryRecord{} : canaryRecordIn(*summary);
+std::vector<TierRow> canaryRows(const Json& /*app*/, const api::AppStatus& status) {
+    const auto& record = *status.canary;
     if (record.replicas == 0 && !record.isParked()) {
         return {};
     }
-    return {{.title = "Canary", .engine = record.image + ", " + record.step}};
+    return {{.title = "Canary", .engine = record.image + ", " + api::word(record.step)}};
 }
 
-std::map<std::string, double> stepMetric(const Json& status) {
-    const auto step = base::textAt(status, "/canary/step");
-    return step.empty() ? std::map<std::string, double>()
-                        : std::map<std::string, double>{{step, 1}};
+std::map<std::string, double> stepMetric(const api::AppStatus& status) {
+    return status.canary ? std::map<std::string, double>{{api::word(status.canary->step), 1}}
+                         : std::map<std::string, double>();
 }
 
 template <int64_t VisitorCounts::*Count>
-std::map<std::string, double> visitorMetric(const Json& status) {
+std::map<std::string, double> visitorMetric(const api::AppStatus& status) {
     std::map<std::string, double> out;
-    for (const std::string side : {"new", "old"}) {
-        if (base::at(status, "/canary/" + side) != nullptr) {
-            out[side] = static_cast<double>(visitorCountsAt(status, "/canary/" + side).*Count);
+    for (const auto& [side, counts] :
+         {std::pair{"new", status.canary->ofNew}, {"old", status.canary->ofOld}}) {
+        if (counts) {
+            out[side] = static_cast<double>((*counts).*Count);
         }
     }
     return out;

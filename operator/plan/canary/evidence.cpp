@@ -85,7 +85,7 @@ void readCanaryPods(const api::ScalableApp& app, const Observed& observed, Canar
 std::string applicableRequest(const api::ScalableApp& app, const Json& deployment) {
     const auto text = annotationOf(deployment, kCanaryRequestAnnotation);
     const auto verb = text.substr(0, text.find(' '));
-    const auto recorded = canaryRecordIn(app.remembered.canary);
+    const auto& recorded = *app.status.canary;
     const bool applies = text == verb + " " + recorded.release &&
                          recorded.release == canaryReleaseId(app) &&
                          canaryRequestApplies(verb, recorded.step);

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "plan/canary/record.h"
+#include "plan/loadbalancer/canary_share.h"
 #include "plan/root_cause.h"
 
 namespace plan {

@@ -13,8 +13,8 @@
 namespace plan {
 namespace {
 
+using api::CanaryStep;
 using api::ScalableApp;
-using namespace canary_step;
 
 constexpr const char* kWaitingForBalancers = "WaitingForBalancers";
 constexpr const char* kBalancersText =
@@ -26,7 +26,7 @@ std::string releaseCommand(const ScalableApp& app, const char* verb) {
            app.namespace_;
 }
 
-void describeStart(const CanaryRecord& record, const CanaryEvidence& seen, base::WallTime now,
+void describeStart(const CanaryStatus& record, const CanaryEvidence& seen, base::WallTime now,
                    TierState& out) {
     out.doing = "StartingCanary";
     if (seen.readyPods < record.replicas) {
@@ -43,7 +43,7 @@ void describeStart(const CanaryRecord& record, const CanaryEvidence& seen, base:
     out.cause = seen.cause;
 }
 
-void describeTest(const ScalableApp& app, const CanaryRecord& record, const CanaryEvidence& seen,
+void describeTest(const ScalableApp& app, const CanaryStatus& record, const CanaryEvidence& seen,
                   base::WallTime now, TierState& out) {
     out.doing = kTestingRelease;
     out.progress = std::to_string(record.percent) + " % of the visitors get " + record.image;
@@ -71,14 +71,13 @@ void describeTest(const ScalableApp& app, const CanaryRecord& record, const Cana
     out.cause = seen.cause;
 }
 
-void describeWithdrawal(const ScalableApp& app, const CanaryRecord& record, TierState& out) {
+void describeWithdrawal(const ScalableApp& app, const CanaryStatus& record, TierState& out) {
     out.serving = false;
     out.doing = kReleaseWithdrawn;
     out.progress = record.message;
     out.cause = Cause{.reason = kReleaseWithdrawn,
                       .subject = record.image,
                       .detail = record.message,
-                      .since = "",
                       .needsHelp = true,
                       .fix =
                           "the previous release serves; apply a corrected release or the "
@@ -87,24 +86,24 @@ void describeWithdrawal(const ScalableApp& app, const CanaryRecord& record, Tier
                           releaseCommand(app, "retry")};
 }
 
-void describeStep(const ScalableApp& app, const CanaryRecord& record, const CanaryEvidence& seen,
+void describeStep(const ScalableApp& app, const CanaryStatus& record, const CanaryEvidence& seen,
                   base::WallTime now, TierState& out) {
-    if (record.step == kWaiting) {
+    if (record.step == CanaryStep::Waiting) {
         out.doing = "WaitingForMigration";
         out.progress = record.image + " is tested after its migration";
-    } else if (record.step == kAwaitingRegion) {
+    } else if (record.step == CanaryStep::AwaitingRegion) {
         out.doing = kTestingRelease;
         out.progress = "waiting until the primary region has accepted " + record.image +
                        "; for a change of this region alone: " + releaseCommand(app, "promote");
-    } else if (record.step == kStarting) {
+    } else if (record.step == CanaryStep::Starting) {
         describeStart(record, seen, now, out);
         const auto deadline = record.since + std::chrono::seconds(app.progressDeadlineSeconds);
         if (deadline > now) {
             sooner(out.requeueAfter, untilAfter(deadline, now));
         }
-    } else if (record.step == kTesting) {
+    } else if (record.step == CanaryStep::Testing) {
         describeTest(app, record, seen, now, out);
-    } else if (record.step == kSuspended) {
+    } else if (record.step == CanaryStep::Suspended) {
         out.doing = kTestingRelease;
         out.progress =
             "the test of " + record.image +
@@ -112,28 +111,29 @@ void describeStep(const ScalableApp& app, const CanaryRecord& record, const Cana
             releaseCommand(app, "promote");
     } else if (record.isWithdrawn()) {
         describeWithdrawal(app, record, out);
-    } else if (record.step == kIdle) {
+    } else if (record.step == CanaryStep::Idle) {
         out.progress = "no release to test";
     } else {
-        out.doing = record.step == kPromoting ? "PromotingRelease" : "";
-        out.progress =
-            record.image + (record.step == kSkipped ? " was " : " was promoted: ") + record.message;
+        out.doing = record.step == CanaryStep::Promoting ? "PromotingRelease" : "";
+        out.progress = record.image +
+                       (record.step == CanaryStep::Skipped ? " was " : " was promoted: ") +
+                       record.message;
     }
 }
 
-void addStepEvent(const CanaryRecord& record, const CanaryRecord& before, TierState& out) {
+void addStepEvent(const CanaryStatus& record, const CanaryStatus& before, TierState& out) {
     if (record.step == before.step && record.release == before.release) {
         return;
     }
     // A withdrawal needs no event here, because its cause already becomes one.
     std::string reason;
-    if (record.step == kTesting) {
+    if (record.step == CanaryStep::Testing) {
         reason = "CanaryStarted";
-    } else if (record.step == kPromoting) {
+    } else if (record.step == CanaryStep::Promoting) {
         reason = record.reason == "Passed" ? "ReleasePromoted" : record.reason;
-    } else if (record.step == kSuspended) {
+    } else if (record.step == CanaryStep::Suspended) {
         reason = "CanarySuspended";
-    } else if (record.step == kSkipped) {
+    } else if (record.step == CanaryStep::Skipped) {
         reason = "CanarySkipped";
     } else {
         return;
@@ -147,13 +147,13 @@ void addStepEvent(const CanaryRecord& record, const CanaryRecord& before, TierSt
 TierState canaryState(const ScalableApp& app, const Observed& observed) {
     using namespace std::chrono_literals;
     const auto seen = canaryEvidence(app, observed);
-    const auto before = canaryRecordIn(app.remembered.canary);
+    const auto& before = *app.status.canary;
     const auto record = nextCanaryRecord(app, observed, seen);
     TierState out;
     out.serving = true;
-    out.summary = toJson(record);
+    out.summary.canary = record;
     describeStep(app, record, seen, observed.now, out);
-    if (record.step == kWaiting && needsRefusedServer(app, observed)) {
+    if (record.step == CanaryStep::Waiting && needsRefusedServer(app, observed)) {
         out.doing = "RollingOut";
         out.progress = record.image + " is tested once the refused data tier is corrected";
     }
@@ -169,10 +169,13 @@ TierState canaryState(const ScalableApp& app, const Observed& observed) {
     }
     out.settled = out.doing.empty();
     addStepEvent(record, before, out);
-    if (!out.settled && record.step != kWithdrawn && record.step != kIdle) {
-        reportObserved(
-            app, {.kind = "Release", .set = app.name, .step = record.step, .message = record.image},
-            observed.now, out);
+    if (!out.settled && record.step != CanaryStep::Withdrawn && record.step != CanaryStep::Idle) {
+        reportObserved(app,
+                       {.kind = OperationKind::Release,
+                        .set = app.name,
+                        .step = api::word(record.step),
+                        .message = record.image},
+                       observed.now, out);
     }
     if (record.step != before.step) {
         sooner(out.requeueAfter, 100ms);

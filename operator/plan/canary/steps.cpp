@@ -14,7 +14,8 @@
 namespace plan {
 namespace {
 
-using namespace canary_step;
+using api::CanaryDoubt;
+using api::CanaryStep;
 using std::chrono::seconds;
 
 // The reason for an abort by a user. Such a release is not tested again automatically: users abort
@@ -39,23 +40,24 @@ class CanarySteps {
           seen_(seen),
           now_(std::chrono::floor<seconds>(observed.now)),
           release_(canaryReleaseId(app)),
-          record_(canaryRecordIn(app.remembered.canary)) {}
+          record_(*app.status.canary) {}
 
-    CanaryRecord next() {
+    CanaryStatus next() {
         if (app_.management == api::Management::Observe) {
             return record_;
         }
-        if (record_.release != release_ || (!seen_.isNew && !isAccepted(record_.step))) {
-            reset(seen_.isNew ? kWaiting : kIdle);
+        if (record_.release != release_ || (!seen_.isNew && !record_.isAccepted())) {
+            reset(seen_.isNew ? CanaryStep::Waiting : CanaryStep::Idle);
         } else if (record_.isWithdrawn() && !isAborted() && isUnlistedRelease(app_, observed_)) {
             startAgain(0);  // a corrected port, health path or memory limit keeps the release's id
         }
         // The test waits again if a migration was added or corrected, which keeps the release's id.
-        if ((record_.step == kStarting || record_.step == kTesting) && !mayBegin()) {
-            reset(kWaiting);
+        if ((record_.step == CanaryStep::Starting || record_.step == CanaryStep::Testing) &&
+            !mayBegin()) {
+            reset(CanaryStep::Waiting);
         }
         const bool requested = followRequest();
-        if (!writesHere(app_) && seen_.isNew && !isAccepted(record_.step)) {
+        if (!writesHere(app_) && seen_.isNew && !record_.isAccepted()) {
             followPrimaryRegion();
         } else if (!requested) {
             advance();
@@ -78,20 +80,20 @@ class CanarySteps {
 
     void advance() {
         const auto step = record_.step;
-        if (step == kWaiting && mayBegin()) {
+        if (step == CanaryStep::Waiting && mayBegin()) {
             begin();
-        } else if (step == kAwaitingRegion) {
-            reset(kWaiting);
-        } else if (step == kStarting) {
+        } else if (step == CanaryStep::AwaitingRegion) {
+            reset(CanaryStep::Waiting);
+        } else if (step == CanaryStep::Starting) {
             start();
-        } else if (step == kTesting) {
+        } else if (step == CanaryStep::Testing) {
             test();
-        } else if (step == kSuspended && !app_.maintenance.enabled) {
+        } else if (step == CanaryStep::Suspended && !app_.maintenance.enabled) {
             startAgain(0);
-        } else if (step == kPromoting) {
+        } else if (step == CanaryStep::Promoting) {
             finishPromotion();
-        } else if (step == kWithdrawing && !seen_.shareInForce()) {
-            enter(kWithdrawn);
+        } else if (step == CanaryStep::Withdrawing && !seen_.shareInForce()) {
+            enter(CanaryStep::Withdrawn);
             record_.replicas = 0;
         }
     }
@@ -108,25 +110,26 @@ class CanarySteps {
         } else if (verdict == RegionVerdict::Withdrawn) {
             withdraw(kWithdrawnByPrimary, "the primary region has withdrawn it");
             record_.replicas = 0;
-        } else if (record_.step != kAwaitingRegion) {
-            reset(kAwaitingRegion);
+        } else if (record_.step != CanaryStep::AwaitingRegion) {
+            reset(CanaryStep::AwaitingRegion);
         }
     }
 
-    void enter(const char* step) {
+    void enter(CanaryStep step) {
         record_.step = step;
         record_.since = now_;
     }
 
-    void decide(const char* step, const char* reason, const std::string& message) {
-        constexpr size_t kLongest = 1024;  // the longest message that the CRD accepts
+    void decide(CanaryStep step, const char* reason, const std::string& message) {
+        // The status has the same limit, so later plans report the same text.
+        constexpr size_t kLongest = 1024;
         enter(step);
         record_.reason = reason;
         record_.message = base::cutUtf8(message, kLongest);
     }
 
-    void reset(const char* step) {
-        const bool idle = step == std::string_view(kIdle);
+    void reset(CanaryStep step) {
+        const bool idle = step == CanaryStep::Idle;
         record_ = {.step = step,
                    .release = idle ? "" : release_,
                    .image = idle ? "" : app_.web.image,
@@ -140,11 +143,11 @@ class CanarySteps {
             return false;
         }
         if (seen_.request == "retry") {
-            reset(kStarting);
+            reset(CanaryStep::Starting);
             resize();
             return true;
         }
-        if (record_.step == kTesting) {
+        if (record_.step == CanaryStep::Testing) {
             record_ = counted();
         }
         const auto counts = record_.percent > 0 ? ": " + countsText(record_) : "";
@@ -157,35 +160,35 @@ class CanarySteps {
     }
 
     void withdraw(const char* reason, const std::string& message) {
-        decide(kWithdrawing, reason, message);
+        decide(CanaryStep::Withdrawing, reason, message);
         record_.shareUntil = {};
     }
 
     void promote(const char* reason, const std::string& message) {
-        decide(kPromoting, reason, message);
+        decide(CanaryStep::Promoting, reason, message);
         record_.replicas = record_.hasShare() ? record_.replicas : 0;
     }
 
     void skip(const char* reason, const std::string& why) {
-        reset(kSkipped);
-        decide(kSkipped, reason, "not tested, because " + why);
+        reset(CanaryStep::Skipped);
+        decide(CanaryStep::Skipped, reason, "not tested, because " + why);
     }
 
     // Skips the test, even a running one, if the migration has broken the previous release.
     bool skipIfPreviousIsBroken() {
-        const auto& migration = app_.remembered.migration;
+        const auto& migration = *app_.status.migration;
         if (app_.migration && migration.job == migrationName(app_) &&
-            base::boolAt(migration.guard, "/breaksPrevious") == true) {
+            migration.guard->breaksPrevious) {
             skip("PreviousReleaseBroken", "its migration breaks the previous release");
         }
-        return record_.step == kSkipped;
+        return record_.step == CanaryStep::Skipped;
     }
 
     // Suspends the test during maintenance. The canary pods are removed, because maintenance work
     // could crash them although the release is good.
     bool suspendInMaintenance() {
         if (app_.maintenance.enabled) {
-            reset(kSuspended);
+            reset(CanaryStep::Suspended);
         }
         return app_.maintenance.enabled;
     }
@@ -194,7 +197,7 @@ class CanarySteps {
         if (release_ == record_.stableRelease || release_ == record_.previousRelease) {
             skip("Rollback", "it is a return to the last good release");
         }
-        return record_.step == kSkipped;
+        return record_.step == CanaryStep::Skipped;
     }
 
     void begin() {
@@ -206,7 +209,7 @@ class CanarySteps {
         } else if (app_.maintenance.enabled) {
             skip("Maintenance", "the application is in maintenance");
         } else if (!skipIfPreviousIsBroken()) {
-            enter(kStarting);
+            enter(CanaryStep::Starting);
             resize();
         }
     }
@@ -217,7 +220,7 @@ class CanarySteps {
     }
 
     std::string podTrouble() const {
-        return seen_.cause ? " (" + seen_.cause->told(kCanaryTier).cause + ")" : "";
+        return seen_.cause ? " (" + seen_.cause->published(kCanaryTier).message + ")" : "";
     }
 
     bool withdrawIfCrashing() {
@@ -246,8 +249,9 @@ class CanarySteps {
             }
         } else if (!warmsUp() && seen_.onlyCurrentPods && seen_.allReachCanary() &&
                    !seen_.shareInForce()) {
-            enter(kTesting);
+            enter(CanaryStep::Testing);
             record_.percent = spec_.percent;
+            record_.ofNew = record_.ofOld = VisitorCounts{};
             record_.startedAt = now_;
             record_.endsAt = now_ + seconds(spec_.seconds);
             record_.shareUntil = now_ + kShareLifetime;
@@ -255,13 +259,13 @@ class CanarySteps {
     }
 
     void startAgain(int64_t interruptions) {
-        reset(kStarting);
+        reset(CanaryStep::Starting);
         record_.interruptions = interruptions;
         resize();
     }
 
     // Returns the record with the load balancers' current counts.
-    CanaryRecord counted(bool waitingHasFailed = false) const {
+    CanaryStatus counted(bool waitingHasFailed = false) const {
         auto counts = seen_.countsOfTest(record_.test());
         if (waitingHasFailed) {
             counts = withWaitingAsFailed(counts);
@@ -279,11 +283,11 @@ class CanarySteps {
         if (seen_.readyPods > 0 && !seen_.anyReachesCanary()) {
             return false;
         }
-        const auto now = counted(record_.doubt == kBadDraw);
+        const auto now = counted(record_.doubt == CanaryDoubt::BadDraw);
         for (const auto& [count, reason] : {std::pair{&VisitorCounts::failed, "VisitorsFailed"},
                                             {&VisitorCounts::slow, "VisitorsSlow"},
                                             {&VisitorCounts::rejected, "VisitorsRejected"}}) {
-            if (faresWorse(now.ofNew.*count, now.ofOld.*count, now.percent)) {
+            if (faresWorse((*now.ofNew).*count, (*now.ofOld).*count, now.percent)) {
                 record_ = now;
                 withdraw(reason, countsText(now));
                 return true;
@@ -295,8 +299,8 @@ class CanarySteps {
     // Returns whether failures were lost with a replaced load balancer. Without those counts, a
     // failing release would look like an idle one.
     bool losesCounts() const {
-        return record_.doubt == kBadDraw && seen_.allReport &&
-               counted().ofNew.failed < record_.ofNew.failed;
+        return record_.doubt == CanaryDoubt::BadDraw && seen_.allReport &&
+               counted().ofNew->failed < record_.ofNew->failed;
     }
 
     void test() {
@@ -362,9 +366,7 @@ class CanarySteps {
         return outcome;
     }
 
-    bool drawHasBeenGood() const {
-        return record_.doubt.empty() && record_.redrawnAt != base::WallTime();
-    }
+    bool drawHasBeenGood() const { return !record_.doubt && record_.redrawnAt != base::WallTime(); }
 
     // Returns whether a draw that was good, and now has errors, may be replaced. A good draw lasts
     // until its visitors meet an error, but a draw without canary visitors lasts only seconds, so
@@ -389,7 +391,7 @@ class CanarySteps {
         if (drawHasBeenGood() &&
             (outcome == DrawOutcome::Bad || outcome == DrawOutcome::Inconclusive)) {
             if (mayLeaveGoodDraw()) {
-                drawAgain(kInconclusiveDraw);
+                drawAgain(CanaryDoubt::Inconclusive);
             }
             return;
         }
@@ -398,21 +400,22 @@ class CanarySteps {
             case DrawOutcome::Unanswered:
                 break;
             case DrawOutcome::OnlyOldVisitors:
-                drawAgain(record_.doubt == kBadDraw ? kBadDraw : kInconclusiveDraw);
+                drawAgain(record_.doubt == CanaryDoubt::BadDraw ? CanaryDoubt::BadDraw
+                                                                : CanaryDoubt::Inconclusive);
                 break;
             case DrawOutcome::Bad:
-                drawAgain(kBadDraw);
+                drawAgain(CanaryDoubt::BadDraw);
                 break;
             case DrawOutcome::Inconclusive:
-                drawAgain(kInconclusiveDraw);
+                drawAgain(CanaryDoubt::Inconclusive);
                 break;
             case DrawOutcome::Good:
-                record_.doubt.clear();
+                record_.doubt.reset();
                 break;
         }
     }
 
-    void drawAgain(const char* doubt) {
+    void drawAgain(CanaryDoubt doubt) {
         record_.doubt = doubt;
         if (now_ + kShortestDraw <= latestEnd()) {
             record_ = counted();
@@ -422,20 +425,20 @@ class CanarySteps {
 
     void conclude() {
         const auto all = counted(true);
-        if (record_.doubt == kBadDraw &&
-            evidenceOfHarm(all.ofNew.failed, all.ofOld.failed, all.percent) > 1) {
+        if (record_.doubt == CanaryDoubt::BadDraw &&
+            evidenceOfHarm(all.ofNew->failed, all.ofOld->failed, all.percent) > 1) {
             record_ = all;
             withdraw("VisitorsFailed", countsText(all));
         } else if (spec_.automatic) {
             record_ = counted();
-            const bool little = record_.ofNew.visitors < kEnoughVisitors;
+            const bool little = record_.ofNew->visitors < kEnoughVisitors;
             promote(little ? "PromotedOnLittleEvidence" : "Passed",
                     (little ? littleEvidenceText() : "") + countsText(record_));
         }
     }
 
     const char* littleEvidenceText() const {
-        return record_.ofNew.visitors == 0
+        return record_.ofNew->visitors == 0
                    ? "no visitor tried it, so only its health check passed: "
                    : "too few visitors to detect more than a gross fault: ";
     }
@@ -445,7 +448,7 @@ class CanarySteps {
     void finishPromotion() {
         const bool isScaledToZero = app_.web.leastReplicas() == 0 && seen_.readyWebPods == 0;
         if (seen_.rolledOutRelease == release_ || isScaledToZero) {
-            enter(kPromoted);
+            enter(CanaryStep::Promoted);
             record_.replicas = 0;
             record_.shareUntil = {};
         } else if (record_.hasShare() && renewalIsDue()) {
@@ -469,12 +472,12 @@ class CanarySteps {
     const CanaryEvidence& seen_;
     base::WallTime now_;  // rounded to seconds, like the times in the status
     std::string release_;
-    CanaryRecord record_;
+    CanaryStatus record_;
 };
 
 }  // namespace
 
-CanaryRecord nextCanaryRecord(const api::ScalableApp& app, const Observed& observed,
+CanaryStatus nextCanaryRecord(const api::ScalableApp& app, const Observed& observed,
                               const CanaryEvidence& seen) {
     const auto spec = app.web.canary.value_or(api::Canary{});
     return CanarySteps(app, spec, observed, seen).next();

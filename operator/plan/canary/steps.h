@@ -22,7 +22,7 @@ inline constexpr std::chrono::seconds kShareRenewal{10};
 // The minimum age at which a draw (one random assignment of visitors) is judged.
 inline constexpr std::chrono::seconds kShortestDraw{5};
 
-CanaryRecord nextCanaryRecord(const api::ScalableApp& app, const Observed& observed,
+CanaryStatus nextCanaryRecord(const api::ScalableApp& app, const Observed& observed,
                               const CanaryEvidence& seen);
 
 }  // namespace plan

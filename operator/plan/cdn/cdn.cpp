@@ -244,7 +244,7 @@ TierIntents cdnIntents(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
-std::map<std::string, double> edgeFullSeries(const Json& status) {
+std::map<std::string, double> edgeFullSeries(const api::AppStatus& status) {
     return fullProxySeries(status, kEdgeNearlyFull);
 }
 
@@ -265,8 +265,8 @@ std::vector<const Json*> cdnLingering(const ScalableApp& app, const Observed& ob
     return needed ? std::vector{origin} : std::vector<const Json*>();
 }
 
-std::vector<TierRow> cdnRows(const base::Json& app) {
-    return rowIfReported(app, kEdgeTier, {.title = "Edge cache", .engine = "nginx"});
+std::vector<TierRow> cdnRows(const base::Json&, const api::AppStatus& status) {
+    return rowIfReported(status, kEdgeTier, {.title = "Edge cache", .engine = "nginx"});
 }
 
 }  // namespace
@@ -292,7 +292,7 @@ bool edgesServe(const ScalableApp&, const Observed& observed) {
     });
 }
 
-bool hasAskedConfig(const ScalableApp& app, const Json& pod) {
+bool hasDesiredConfig(const ScalableApp& app, const Json& pod) {
     return annotationOf(pod, kNginxConfigAnnotation) == nginxConfig(edgeModel(app));
 }
 

@@ -24,6 +24,6 @@ bool edgesCurrent(const api::ScalableApp& app, const Observed& observed);
 // Returns whether any edge pod is ready.
 bool edgesServe(const api::ScalableApp& app, const Observed& observed);
 // Returns whether a pod was created with the configuration of the current spec.
-bool hasAskedConfig(const api::ScalableApp& app, const base::Json& pod);
+bool hasDesiredConfig(const api::ScalableApp& app, const base::Json& pod);
 
 }  // namespace plan

@@ -29,7 +29,7 @@ std::optional<base::WallTime> edgesLackOriginSince(const api::ScalableApp& app,
         return starting.empty() ? std::nullopt
                                 : api::mainContainerStatus(*starting.front()).runningSince;
     }
-    const auto* stale = api::findCondition(app.conditions, kStaleCondition);
+    const auto* stale = api::findCondition(app.status.conditions, kStaleCondition);
     base::WallTime since;
     if (stale != nullptr && stale->reason == "OriginDown" &&
         base::parseTime(stale->lastTransitionTime, since)) {

@@ -58,7 +58,7 @@ class Content {
         return std::all_of(groups.begin(), groups.end(),
                            [&](const WebGroup& group) { return rolledOut(group); }) &&
                std::all_of(children_.begin(), children_.end(), [&](const Json* child) {
-                   return textAt(*child, "/kind") != "Pod" || isPastItsTime(*child, now_) ||
+                   return textAt(*child, "/kind") != "Pod" || hasExpiredGracePeriod(*child, now_) ||
                           isCurrent(*child);
                });
     }
@@ -188,7 +188,7 @@ std::optional<Json> settledWorkerRevisions(const Observed& observed) {
     }
     if (std::ranges::any_of(children, [&](const Json* child) {
             return earlierSets.contains(std::string(api::controllerOf(*child).uid)) &&
-                   !isPastItsTime(*child, observed.now);
+                   !hasExpiredGracePeriod(*child, observed.now);
         })) {
         return std::nullopt;
     }

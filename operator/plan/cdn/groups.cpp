@@ -50,7 +50,7 @@ std::vector<const Json*> leavingEdges(const ScalableApp& app, const Observed& ob
     return out;
 }
 
-bool isPastItsTime(const Json& pod, base::WallTime now) {
+bool hasExpiredGracePeriod(const Json& pod, base::WallTime now) {
     auto phase = base::stringAt(pod, "/status/phase").value_or("");
     if (phase == "Failed" || phase == "Succeeded") {
         return true;
@@ -65,7 +65,7 @@ std::vector<const Json*> servingEdges(const Observed& observed) {
     for (const auto* child : childrenOf(observed, kEdgeTier)) {
         bool going = base::at(*child, "/metadata/deletionTimestamp") != nullptr;
         if (base::stringAt(*child, "/kind") == "Pod" && (going || api::isReadyPod(*child)) &&
-            !isPastItsTime(*child, observed.now)) {
+            !hasExpiredGracePeriod(*child, observed.now)) {
             out.push_back(child);
         }
     }

@@ -38,6 +38,6 @@ std::vector<const base::Json*> startingEdges(const Observed& observed);
 
 // Returns whether a pod has ended or exceeded its grace period. A pod that outlasts that period is
 // on a lost node.
-bool isPastItsTime(const base::Json& pod, base::WallTime now);
+bool hasExpiredGracePeriod(const base::Json& pod, base::WallTime now);
 
 }  // namespace plan

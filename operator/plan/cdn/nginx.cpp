@@ -5,6 +5,7 @@
 #include <cstdio>
 #include <cstring>
 
+#include "base/text.h"
 #include "plan/cdn/embedded.h"
 #include "plan/cdn/nginx_admission.h"
 #include "plan/cdn/nginx_parts.h"
@@ -185,7 +186,7 @@ Asked askedOf(const NginxModel& model, const api::CdnOrigin& origin) {
     out.headers += nginx::sharedRequestMark(model) + nginx::priorityMark(model, "yes");
     for (const auto& header : model.healthHeaders) {
         std::string rule = "            proxy_set_header " + header.name + " ";
-        if (nginx::lower(header.name) == "host") {
+        if (base::lowerCase(header.name) == "host") {
             out.headers = rule + valueWord(header.value) + ";\n" +
                           out.headers.substr(out.headers.find('\n') + 1);
         } else {

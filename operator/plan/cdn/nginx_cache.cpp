@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 
+#include "base/text.h"
 #include "plan/cdn/embedded.h"
 #include "plan/cdn/nginx_admission.h"
 #include "plan/cdn/nginx_parts.h"
@@ -57,13 +58,13 @@ std::string keyPart(const std::string& header) {
 Names keyedHeaders(const api::CdnPath& path) {
     Names out;
     for (const auto& header : path.cacheKey.headers) {
-        out.insert(lower(header));
+        out.insert(base::lowerCase(header));
     }
     if (path.compress) {
         out.insert("accept-encoding");
     }
     std::erase_if(out, [](const std::string& header) {
-        return std::ranges::contains(kWayInHeaders, header) ||
+        return std::ranges::contains(kCacheKeyHeaders, header) ||
                std::ranges::contains(kConditionHeaders, header) ||
                std::ranges::contains(kHopHeaders, header);
     });
@@ -72,7 +73,7 @@ Names keyedHeaders(const api::CdnPath& path) {
 
 // Returns the headers of all cache keys, each with the number N of its variables (`$edge_sent_N`).
 std::map<std::string, std::string> numberedHeaders(const api::Cdn& cdn) {
-    Names names(std::begin(kWayInHeaders), std::end(kWayInHeaders));
+    Names names(std::begin(kCacheKeyHeaders), std::end(kCacheKeyHeaders));
     for (const auto& path : cdn.paths) {
         names.merge(keyedHeaders(path));
     }
@@ -85,7 +86,7 @@ std::map<std::string, std::string> numberedHeaders(const api::Cdn& cdn) {
 
 bool isAlwaysSent(const std::string& header) {
     return std::ranges::contains(kPlainHeaders, header) ||
-           std::ranges::contains(kWayInHeaders, header);
+           std::ranges::contains(kCacheKeyHeaders, header);
 }
 
 // Returns the maps for each header of a cache key. `$edge_sent_N` is the header's value in a fetch
@@ -227,7 +228,7 @@ std::string repetitionLocation(const api::Cdn& cdn) {
 
 std::string requestMaps(const api::Cdn& cdn) {
     std::string wayIn;
-    for (const char* header : kWayInHeaders) {
+    for (const char* header : kCacheKeyHeaders) {
         wayIn += keyPart(header);
     }
     std::string letters;
@@ -264,16 +265,12 @@ std::string responseMaps(const api::Cdn& cdn) {
     const std::string tooLarge = std::string("([") + digits[0] + "-9][0-9]{" +
                                  number(std::ssize(digits) - 1) + "}|[0-9]{" +
                                  number(std::ssize(digits) + 1) + ",})$";
-    std::string plainHeaders;
-    for (const char* header : kPlainHeaders) {
-        plainHeaders.append(plainHeaders.empty() ? "" : "|").append(header);
-    }
     return filled(withoutComments(kCdnResponsesConf),
                   {{"directive", R"(~*^(?:(?:[^",]|"[^"]*")*+,)*? *)"},
                    {"seconds", R"("?0*(?<edge_seconds>[1-9][0-9]{0,8})[0-9]*"? *(,|$))"},
                    {"whileRevalidating", number(cdn.staleWhileRevalidateSeconds)},
                    {"staleIfError", number(cdn.staleIfErrorSeconds)},
-                   {"plainHeaders", plainHeaders},
+                   {"plainHeaders", base::join(kPlainHeaders, "|")},
                    {"tooLarge", tooLarge}});
 }
 
@@ -386,7 +383,7 @@ std::string ruleLocation(const api::CdnPath& path, const std::string& index) {
         passes += passIf("$http_cookie ~ \"" + path.bypassPattern() + "\"");
     }
     // Besides the headers, the cache key has three parts: the epoch, the host and the URL.
-    const int64_t parts = 3 + std::ssize(kWayInHeaders) + std::ssize(keyedHeaders(path));
+    const int64_t parts = 3 + std::ssize(kCacheKeyHeaders) + std::ssize(keyedHeaders(path));
     return begin +
            filled(withoutComments(kCdnCacheRuleConf),
                   {{"index", index}, {"passes", passes}, {"parts", number(parts)}}) +

@@ -37,12 +37,12 @@ std::string removalOf(std::string_view name, size_t first) {
 
 std::string withoutClaims(const NginxModel& model) {
     std::string out;
-    for (const char* name : kDecidedHeaders) {
+    for (const char* name : kOwnForwardedHeaders) {
         out += removalOf(name, 1);
     }
     if (model.trustedProxies) {
         out += "            proxy_set_header X-Forwarded-Proto $edge_scheme;\n";
-        for (const char* name : kClaimedHeaders) {
+        for (const char* name : kUntrustedForwardedHeaders) {
             out += removalOf(name, 0);
         }
     }

@@ -14,13 +14,6 @@ std::string number(int64_t value) {
     return std::to_string(value);
 }
 
-std::string lower(std::string text) {
-    std::transform(text.begin(), text.end(), text.begin(), [](char c) {
-        return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-    });
-    return text;
-}
-
 std::string upstream(const std::string& name, const std::string& servers) {
     std::string second = servers;
     fillIn(second, ".sock", ".b.sock");

@@ -10,7 +10,6 @@
 namespace plan::nginx {
 
 std::string number(int64_t value);
-std::string lower(std::string text);
 
 // Returns the Unix socket of an inner server, which is a server in the same nginx.
 std::string socketOf(const std::string& name);

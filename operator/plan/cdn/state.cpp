@@ -1,6 +1,7 @@
 #include "plan/cdn/state.h"
 
 #include <algorithm>
+#include <format>
 #include <set>
 
 #include "api/condition.h"
@@ -16,6 +17,7 @@
 #include "plan/common/requeue.h"
 #include "plan/common/rollout.h"
 #include "plan/common/tested_series.h"
+#include "plan/common/worst_cause.h"
 #include "plan/pod/web_pods.h"
 #include "plan/routing.h"
 
@@ -80,7 +82,7 @@ struct Purge {
 
 // The condition is False from a change of the epoch until every edge has confirmed it.
 bool lastPurgeHasEnded(const ScalableApp& app) {
-    const auto* ready = api::findCondition(app.conditions, "CDNReady");
+    const auto* ready = api::findCondition(app.status.conditions, "CDNReady");
     return ready != nullptr && ready->status == api::kTrue;
 }
 
@@ -204,7 +206,7 @@ std::optional<ExtraCondition> stale(const ScalableApp& app, const Observed& obse
         return staleCondition(app, asked);
     }
     // Nobody could be asked: what was known stands.
-    const auto* before = api::findCondition(app.conditions, kStaleCondition);
+    const auto* before = api::findCondition(app.status.conditions, kStaleCondition);
     if (before == nullptr) {
         return std::nullopt;
     }
@@ -215,7 +217,7 @@ std::optional<ExtraCondition> stale(const ScalableApp& app, const Observed& obse
 }
 
 void tellOfStale(const ScalableApp& app, const ExtraCondition& now, TierState& out) {
-    const auto* before = api::findCondition(app.conditions, kStaleCondition);
+    const auto* before = api::findCondition(app.status.conditions, kStaleCondition);
     bool was = before != nullptr && before->status == api::kTrue;
     if (was != now.value) {
         out.events.push_back({.warning = now.value,
@@ -230,7 +232,7 @@ void tellOfStale(const ScalableApp& app, const ExtraCondition& now, TierState& o
 std::optional<Cause> deadOrigin(const ScalableApp& app, const Observed& observed,
                                 const std::vector<Edge>& said) {
     auto asked = saidBy(childrenOf(observed, kEdgeTier), said,
-                        [&](const Json& pod) { return hasAskedConfig(app, pod); });
+                        [&](const Json& pod) { return hasDesiredConfig(app, pod); });
     const auto& origins = app.cdn->origins;
     for (size_t i = 0; i < origins.size() && !asked.empty(); ++i) {
         bool dead = std::none_of(asked.begin(), asked.end(),
@@ -248,19 +250,6 @@ std::optional<Cause> deadOrigin(const ScalableApp& app, const Observed& observed
 }
 
 // --- together
-
-std::optional<Cause> worstCause(const std::vector<Part>& parts) {
-    auto weight = [](const Cause& cause) {
-        return (cause.needsHelp ? 2 : 0) + (cause.starting ? 0 : 1);
-    };
-    std::optional<Cause> out;
-    for (const auto& part : parts) {
-        if (part.cause && (!out || weight(*part.cause) > weight(*out))) {
-            out = part.cause;
-        }
-    }
-    return out;
-}
 
 std::vector<SinglePoint> singlePoints(const Observed& observed, int64_t wanted) {
     if (wanted == 1) {
@@ -349,18 +338,19 @@ TierState cdnState(const ScalableApp& app, const Observed& observed) {
     out.settled = out.doing.empty();
     bool purging = out.doing == "WaitingForWeb" || out.doing == "Purging";
     out.progress = purging ? purgeProgress(purge) : countOf(ready, wanted);
-    out.cause = worstCause(parts);
+    for (const auto& part : parts) {
+        keepWorse(out.cause, part.cause);
+    }
     if (!out.cause || out.cause->starting) {
         auto dead = deadOrigin(app, observed, said);
         out.cause = dead ? dead : out.cause;
     }
-    out.summary = {
-        {"replicas", replicas},
-        {"ready", ready + readyOfLeaving},
-        {"summary", std::to_string(ready) + "/" + std::to_string(wanted)},
-        {"epoch", purge.epoch.value},
-        {"edgesOnEpoch", std::to_string(purge.onEpoch) + "/" + std::to_string(purge.all)},
-        {"entry", isEntry ? "Edge" : "Past"}};
+    out.summary.cdn = api::CdnStatus{.replicas = replicas,
+                                     .ready = ready + readyOfLeaving,
+                                     .summary = std::format("{}/{}", ready, wanted),
+                                     .epoch = purge.epoch.value,
+                                     .edgesOnEpoch = std::format("{}/{}", purge.onEpoch, purge.all),
+                                     .entry = isEntry ? api::CdnEntry::Edge : api::CdnEntry::Past};
     out.singlePoints = singlePoints(observed, wanted);
     if (auto warning = untestedNginx(observed)) {
         out.warnings.push_back(std::move(*warning));
@@ -390,20 +380,18 @@ TierState cdnState(const ScalableApp& app, const Observed& observed) {
 
 // Only where there are edges. Stale answers are its own fault where everything behind it works.
 std::optional<Hop> cdnHop(const HopEvidence& seen) {
-    if (base::at(seen.app, "/status/cdn") == nullptr) {
+    const auto& cdn = seen.status.cdn;
+    if (!cdn) {
         return std::nullopt;
     }
-    auto text = [&](const char* pointer) { return base::stringAt(seen.app, pointer).value_or(""); };
-    bool entry = text("/status/cdn/entry") == "Edge";
-    const auto* stale = api::findCondition(seen.conditions, kStaleCondition);
-    bool old = stale != nullptr && stale->status == api::kTrue;
+    const bool entry = cdn->entry == api::CdnEntry::Edge;
+    const auto* stale = api::findCondition(seen.status.conditions, kStaleCondition);
+    const bool old = stale != nullptr && stale->status == api::kTrue;
     return Hop{.name = "cdn",
-               .detail = text("/status/cdn/summary") + " ready, " +
-                         text("/status/cdn/edgesOnEpoch") + " on epoch " +
-                         text("/status/cdn/epoch") + (entry ? "" : ", requests bypass it") +
-                         (old ? ", serves stale responses" : ""),
-               .works = base::intAt(seen.app, "/status/cdn/ready").value_or(0) > 0 && entry &&
-                        !(old && seen.restWorks),
+               .detail = std::format(
+                   "{} ready, {} on epoch {}{}{}", cdn->summary, cdn->edgesOnEpoch, cdn->epoch,
+                   entry ? "" : ", requests bypass it", old ? ", serves stale responses" : ""),
+               .works = cdn->ready > 0 && entry && !(old && seen.restWorks),
                .condition = old && seen.restWorks ? kStaleCondition : ""};
 }
 

@@ -29,10 +29,10 @@ bool isIsolated(const api::ScalableApp& app, const Observed& observed) {
     if (app.copy->isolated) {
         return *app.copy->isolated;
     }
-    const auto& status = app.remembered.copy;
-    return status.contains("isolation") ||
+    const auto& status = *app.status.copy;
+    return status.isolation ||
            findChild(observed, "NetworkPolicy", isolationName(app)) != nullptr ||
-           (!status.contains("step") && childrenOf(observed, "web").empty());
+           (!status.step && childrenOf(observed, "web").empty());
 }
 
 std::optional<base::WallTime> expiryOf(const api::ScalableApp& app) {
@@ -82,7 +82,7 @@ CopyGate gateOf(const api::ScalableApp& app, const Observed& observed) {
         return kind == "Deployment" || kind == "StatefulSet";
     });
     return hasStarted || !isIsolated(app, observed) ||
-                   base::viewAt(app.remembered.copy, "/isolation") == kIsolationEnforced
+                   app.status.copy->isolation == api::Isolation::Enforced
                ? CopyGate::Open
                : CopyGate::Unisolated;
 }

@@ -38,9 +38,6 @@ inline constexpr const char* kOpensCopiesAnnotation = "scalableapp.dev/opens-cop
 inline constexpr std::array<const char*, 7> kIsolatedTiers{
     "web", "canary", "workers", "jobs", "migration", kCopyTier, api::kRunTier};
 
-// A value of `status.copy.isolation`.
-inline constexpr const char* kIsolationEnforced = "Enforced";
-
 enum class CopyGate : std::uint8_t {
     Open,  // also for an application that is not a copy
     Closed,

@@ -11,10 +11,10 @@ constexpr int64_t kFillMarginPercent = 10;
 
 void warnOfFill(const api::ScalableApp& app, const std::vector<Fill>& fills,
                 std::vector<Warning>& out) {
-    const auto& before = app.remembered.warnings;
     auto found = std::ranges::find_if(fills, [&](const Fill& fill) {
         return (!fill.percent || *fill.percent >= fill.warnAt - kFillMarginPercent) &&
-               std::ranges::find(before, fill.warning.message) != before.end();
+               std::ranges::contains(app.status.warnings, fill.warning.message,
+                                     &api::WarningStatus::message);
     });
     if (found == fills.end()) {
         found = std::ranges::find_if(

@@ -14,8 +14,8 @@
 namespace plan {
 
 struct Fill {
-    // The message identifies the warning in the previous status, so it must not contain a
-    // measurement.
+    // The message identifies the warning in the previous status, which has no other field for its
+    // subject, such as a queue. So the message must not contain a measurement.
     Warning warning;
     // Empty if the server does not answer. An existing warning then stays.
     std::optional<int64_t> percent;

@@ -6,12 +6,12 @@
 namespace plan {
 
 // The headers whose values the outermost load balancer or edge decides.
-inline constexpr std::array kDecidedHeaders{"x-real-ip", "x-forwarded-for", "x-forwarded-host",
-                                            "x-forwarded-proto"};
+inline constexpr std::array kOwnForwardedHeaders{"x-real-ip", "x-forwarded-for", "x-forwarded-host",
+                                                 "x-forwarded-proto"};
 
 // The headers that are removed if the spec describes the proxies in front. Some Ingress controllers
 // pass them on unchecked, so a visitor may have forged them.
-inline constexpr std::array kClaimedHeaders{
+inline constexpr std::array kUntrustedForwardedHeaders{
     "forwarded", "forwarded-for", "x-forwarded",
     // Headers with the visitor's address.
     "client-ip", "x-client-ip", "true-client-ip", "x-cluster-client-ip", "cf-connecting-ip",

@@ -1,24 +1,20 @@
 #include "plan/common/image_tag.h"
 
-#include <charconv>
+#include "base/decimal.h"
+#include "base/text.h"
 
 namespace plan {
 
 Version versionIn(std::string_view text) {
     constexpr size_t kMostNumbers = 3;
     Version out;
-    while (out.size() < kMostNumbers) {
-        uint16_t number = 0;
-        const auto [next, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-        if (error != std::errc()) {
+    for (const auto& part : base::split(text, ".")) {
+        if (const auto number = base::leadingNumber<uint16_t>(part)) {
+            out.push_back(*number);
+        }
+        if (out.size() == kMostNumbers || !base::wholeNumber<uint16_t>(part)) {
             break;
         }
-        out.push_back(number);
-        text.remove_prefix(static_cast<size_t>(next - text.data()));
-        if (!text.starts_with('.')) {
-            break;
-        }
-        text.remove_prefix(1);
     }
     return out;
 }

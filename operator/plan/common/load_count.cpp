@@ -3,7 +3,7 @@
 namespace plan {
 namespace {
 
-// Told to people as well, who wonder why the count changes.
+// api::CauseStatus to people as well, who wonder why the count changes.
 constexpr const char* kAnnotation = "scalableapp.dev/replicas-follow";
 
 }  // namespace

@@ -1,7 +1,6 @@
 #include "plan/common/load_minimum.h"
 
-#include <cstdlib>
-
+#include "base/decimal.h"
 #include "plan/common/annotations.h"
 #include "plan/diff.h"
 
@@ -20,8 +19,7 @@ void markLoadMinimum(base::Json& autoscaler, const std::string& follows, int64_t
 
 std::optional<int64_t> loadMinimumOf(const base::Json& autoscaler) {
     const auto text = annotationOf(autoscaler, kTotalMinimumAnnotation);
-    return text.empty() ? std::nullopt
-                        : std::optional<int64_t>(std::strtoll(text.c_str(), nullptr, 10));
+    return text.empty() ? std::nullopt : std::optional(base::leadingNumber(text).value_or(0));
 }
 
 bool differsOnlyByLoad(const base::Json& intent, const base::Json& observed) {

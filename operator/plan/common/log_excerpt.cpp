@@ -8,7 +8,6 @@
 #include <sstream>
 #include <string_view>
 
-#include "base/lower_case.h"
 #include "base/redact.h"
 #include "base/text.h"
 #include "plan/failures.h"

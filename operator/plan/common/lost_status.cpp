@@ -37,8 +37,7 @@ const Json* itemOfWebPods(const Observed& observed, const std::string& list,
 }  // namespace
 
 bool hasLostStatus(const api::ScalableApp& app, const Observed& observed) {
-    return !app.createdAt.empty() && !app.remembered.planned &&
-           anyWebDeployment(observed) != nullptr;
+    return !app.createdAt.empty() && !app.status.web && anyWebDeployment(observed) != nullptr;
 }
 
 bool anyPredates(const std::vector<const Json*>& objects, const api::ScalableApp& app) {

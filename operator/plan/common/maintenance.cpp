@@ -1,9 +1,11 @@
 #include "plan/common/maintenance.h"
 
 #include <algorithm>
+#include <format>
 #include <vector>
 
 #include "api/labels.h"
+#include "base/text.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
@@ -28,7 +30,7 @@ std::vector<const Json*> activePodsOfTier(const Observed& observed, const char* 
 // lag: if maintenance was just ended and begun again, only the Deployment shows that pods without
 // the page are starting.
 bool balancersHaveOnlyThePage(const api::ScalableApp& app, const Observed& observed) {
-    const auto* before = api::findCondition(app.conditions, "InMaintenance");
+    const auto* before = api::findCondition(app.status.conditions, "InMaintenance");
     const bool wasInForce = before != nullptr && before->status == api::kTrue;
     return std::ranges::all_of(childrenOf(observed, "loadBalancer"), [&](const Json* child) {
         const auto* pod = base::at(*child, "/spec/template");
@@ -68,12 +70,13 @@ std::string maintenanceWaitsFor(const api::ScalableApp& app, const Observed& obs
     if (!app.maintenance.enabled || observed.assumeServing) {
         return "";
     }
-    std::string out =
-        visitorsGetThePage(app.serving(), observed) ? "" : "the load balancers to send the page";
+    std::vector<std::string> out;
+    if (!visitorsGetThePage(app.serving(), observed)) {
+        out.emplace_back("the load balancers to send the page");
+    }
     const auto add = [&](int64_t count, const std::string& what, const char* until) {
         if (count > 0) {
-            out += (out.empty() ? "" : ", ") + std::to_string(count) + " " + what +
-                   (count == 1 ? " " : "s ") + until;
+            out.push_back(std::format("{} {}{} {}", count, what, count == 1 ? "" : "s", until));
         }
     };
     add(std::ranges::count_if(activePodsOfTier(observed, "workers"),
@@ -85,7 +88,7 @@ std::string maintenanceWaitsFor(const api::ScalableApp& app, const Observed& obs
     add(std::ranges::count_if(jobsOf(observed, "jobs"),
                               [&](const Json* run) { return isUnderWay(*run, observed); }),
         "job", "to finish");
-    return out;
+    return base::join(out, ", ");
 }
 
 }  // namespace plan

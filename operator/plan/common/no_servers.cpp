@@ -17,7 +17,7 @@ void reportNoServers(const Observed& observed, const std::string& detail, TierSt
         }
         out.serving = false;
         out.settled = false;
-        out.cause = Cause{.reason = "NoServers", .subject = "", .detail = detail, .since = ""};
+        out.cause = Cause{.reason = "NoServers", .detail = detail};
         return;
     }
 }

@@ -29,7 +29,7 @@ inline constexpr const char* kPlainHeaders[] = {"accept",
 
 // The headers that are part of every cache key. Links in a response depend on the forwarded host
 // and scheme, and object stores send CORS headers only if the request has an Origin.
-inline constexpr const char* kWayInHeaders[] = {
+inline constexpr const char* kCacheKeyHeaders[] = {
     "x-forwarded-host", "x-forwarded-proto",  "x-forwarded-scheme",
     "x-forwarded-port", "x-forwarded-prefix", "x-forwarded-ssl",
     "x-scheme",         "front-end-https",    "origin"};

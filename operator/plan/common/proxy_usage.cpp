@@ -110,7 +110,7 @@ std::map<std::string, ProxyUsage> proxyUsageByPod(const Observed& observed,
     return out;
 }
 
-void warnOfFullProxies(const Observed& observed, const FullProxyWords& words, TierState& out) {
+void warnOfFullProxies(const Observed& observed, const FullProxyFields& words, TierState& out) {
     std::string finding;
     ProxyUsage limits;
     for (const auto& [pod, usage] : proxyUsageByPod(observed, words.tier)) {
@@ -139,12 +139,10 @@ void warnOfFullProxies(const Observed& observed, const FullProxyWords& words, Ti
     }
 }
 
-std::map<std::string, double> fullProxySeries(const base::Json& status, const char* reason) {
+std::map<std::string, double> fullProxySeries(const api::AppStatus& status, const char* reason) {
     std::map<std::string, double> out;
-    for (const auto& warning : base::arrayAt(status, "/warnings")) {
-        if (base::viewAt(warning, "/reason") == reason) {
-            out[""] = 1;
-        }
+    if (std::ranges::contains(status.warnings, reason, &api::WarningStatus::reason)) {
+        out[""] = 1;
     }
     return out;
 }

@@ -82,17 +82,17 @@ std::vector<PodRequest> proxyUsagePolls(const std::vector<const base::Json*>& po
 std::map<std::string, ProxyUsage> proxyUsageByPod(const Observed& observed,
                                                   const std::string& tier);
 
-struct FullProxyWords {
+struct FullProxyFields {
     const char* tier;
     const char* reason;
     const char* replicasField;
 };
 
 // Warns if a proxy pod is nearly full or has recently refused requests.
-void warnOfFullProxies(const Observed& observed, const FullProxyWords& words, TierState& out);
+void warnOfFullProxies(const Observed& observed, const FullProxyFields& words, TierState& out);
 
 // Returns the series of a StatusMetric: 1 while the status has a warning with this reason, and
 // otherwise none.
-std::map<std::string, double> fullProxySeries(const base::Json& status, const char* reason);
+std::map<std::string, double> fullProxySeries(const api::AppStatus& status, const char* reason);
 
 }  // namespace plan

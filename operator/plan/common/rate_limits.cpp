@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "base/lower_case.h"
+#include "base/text.h"
 
 namespace plan {
 namespace {
@@ -27,7 +27,7 @@ std::string rateLimitName(const std::vector<api::RateLimit>& limits, size_t inde
 
 // Describes how an earlier rate limit takes requests from the one at `index`. Returns "" if none
 // does.
-std::string shadowOver(const std::vector<api::RateLimit>& limits, size_t index) {
+std::string shadowingMessage(const std::vector<api::RateLimit>& limits, size_t index) {
     const auto& limit = limits[index];
     auto left = methodSetOf(limit);
     std::string weakened;
@@ -35,10 +35,10 @@ std::string shadowOver(const std::vector<api::RateLimit>& limits, size_t index) 
         if (!base::lowerCase(limit.path).starts_with(base::lowerCase(limits[earlier].path))) {
             continue;
         }
-        std::string taken;
+        std::vector<std::string> taken;
         for (const auto& method : methodSetOf(limits[earlier])) {
             if (left.erase(method) > 0) {
-                taken.append(taken.empty() ? "" : ", ").append(method);
+                taken.emplace_back(method);
             }
         }
         if (left.empty()) {
@@ -46,7 +46,9 @@ std::string shadowOver(const std::vector<api::RateLimit>& limits, size_t index) 
                    " matches its requests first: move it before that limit, or remove it";
         }
         if (weakened.empty() && !taken.empty() && isWiderAndHigher(limits[earlier], limit)) {
-            weakened.append("does not apply to ").append(taken).append(", because ");
+            weakened.append("does not apply to ")
+                .append(base::join(taken, ", "))
+                .append(", because ");
             weakened.append(rateLimitName(limits, earlier));
             weakened.append(
                 " matches them first: move it before that limit, or narrow its `methods`");
@@ -68,7 +70,7 @@ std::vector<std::string> countedMethods(const api::RateLimit& limit) {
 std::vector<std::string> shadowedRateLimits(const std::vector<api::RateLimit>& limits) {
     std::vector<std::string> out;
     for (size_t index = 1; index < limits.size(); ++index) {
-        if (const auto shadow = shadowOver(limits, index); !shadow.empty()) {
+        if (const auto shadow = shadowingMessage(limits, index); !shadow.empty()) {
             out.push_back(rateLimitName(limits, index).append(" ").append(shadow));
         }
     }

@@ -14,26 +14,22 @@ base::WallTime timeOr1970(std::string_view text) {
 
 bool writesHere(const api::ScalableApp& app) {
     return !app.geo || app.geo->regions.empty() ||
-           app.remembered.region.writable.value_or(app.geo->primary.region == app.geo->region);
+           app.status.geo->writable.value_or(app.geo->primary.region == app.geo->region);
 }
 
 bool isDraining(const api::ScalableApp& app) {
-    return app.remembered.region.drainingSince.has_value();
+    return app.status.geo->drainingSince.has_value();
 }
 
 bool otherRegionLeads(const api::ScalableApp& app) {
-    const auto& summary = app.remembered.region.summary;
-    return app.geo && !writesHere(app) && base::viewAt(summary, "/primary") != app.geo->region &&
-           base::boolAt(summary, "/peerWrites") == true;
+    return app.geo && !writesHere(app) && app.status.geo->primary != app.geo->region &&
+           app.status.geo->peerWrites == true;
 }
 
 std::map<std::string, base::WallTime> jobsStoppedAt(const api::ScalableApp& app) {
     std::map<std::string, base::WallTime> out;
-    const auto* times = base::at(app.remembered.region.summary, "/jobsStoppedAt");
-    if (times != nullptr && times->is_object()) {
-        for (const auto& item : times->items()) {
-            out[item.key()] = timeOr1970(base::viewAt(item.value(), ""));
-        }
+    for (const auto& [job, time] : app.status.geo->jobsStoppedAt) {
+        out[job] = timeOr1970(time);
     }
     return out;
 }
@@ -52,8 +48,8 @@ bool hasShardsInTwoRegions(const api::ScalableApp& app) {
 
 bool changesRegions(const api::ScalableApp& app) {
     return app.geo && !app.geo->regions.empty() &&
-           (app.geo->primary.term > app.remembered.region.term ||
-            app.remembered.region.handingOver);
+           (app.geo->primary.term > app.status.geo->term ||
+            app.status.geo->state == api::RegionState::HandingOver);
 }
 
 std::optional<api::ScalableApp> limitedToRegion(const api::ScalableApp& app) {
@@ -69,11 +65,11 @@ std::optional<api::ScalableApp> limitedToRegion(const api::ScalableApp& app) {
 }
 
 std::string purgeOfRegions(const api::ScalableApp& app) {
-    const auto& region = app.remembered.region;
+    const auto& region = *app.status.geo;
     // `flushedTerm` is included so that the edges are purged again after Redis is flushed. The
     // flush may end after requests are no longer held back.
     return region.peerPurge +
-           (region.forcedTerm == 0 ? "" : std::format("/{}", region.forcedTerm)) +
+           (region.forcedTerm > 0 ? std::format("/{}", *region.forcedTerm) : "") +
            (region.takeoverTerm == 0
                 ? ""
                 : std::format("/{}/{}", region.takeoverTerm, region.flushedTerm));

@@ -111,13 +111,13 @@ std::vector<SinglePoint> sharedPlaces(const char* tier, const std::vector<const 
 
 std::optional<Hop> hopByCondition(const HopEvidence& seen, const char* tier,
                                   const char* condition) {
-    const auto* state = api::findCondition(seen.conditions, condition);
+    const auto* state = api::findCondition(seen.status.conditions, condition);
     if (state == nullptr) {
         return std::nullopt;
     }
-    auto summary = std::string("/status/") + tier + "/summary";
+    const auto summary = seen.status.podCounts()[tier].summary;
     return Hop{.name = tier,
-               .detail = base::textAt(seen.app, summary.c_str(), "none") + " ready",
+               .detail = (summary.empty() ? "none" : summary) + " ready",
                .works = state->status == api::kTrue};
 }
 

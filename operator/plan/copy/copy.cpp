@@ -20,19 +20,18 @@
 namespace plan {
 namespace {
 
+using api::CopyStep;
 using api::ScalableApp;
 using base::Json;
 using base::textAt;
 
+constexpr const char* kMaskFailed = "MaskFailed";
 constexpr const char* kExpired = "Expired";
 constexpr const char* kVolumesExist = "VolumesExist";
-constexpr const char* kWaitingForServers = "WaitingForServers";
-constexpr const char* kWaitingForIsolation = "WaitingForIsolation";
-constexpr const char* kMasking = "Masking";
 
 // The progress of a copy while its gate is closed, which keeps the data from the application.
 struct CopyProgress {
-    std::string step;
+    CopyStep step = CopyStep::WaitingForServers;
     std::string job = {};  // the name of the Job that runs `copy.mask`
     const Json* present = nullptr;
     bool awaitsPrimary = false;  // whether the database primary has work before or after the Job
@@ -76,9 +75,9 @@ void addMaskSettings(const SettingsInput& given, DynamicSettings& out) {
 CopyProgress progressOfData(const ScalableApp& app, const Observed& observed) {
     const auto claims = volumesOf(observed, kDatabaseTier);
     if (claims.empty()) {
-        return {.step = kWaitingForServers};
+        return {.step = CopyStep::WaitingForServers};
     }
-    CopyProgress out{.step = kWaitingForServers};
+    CopyProgress out{.step = CopyStep::WaitingForServers};
     if (!app.copy->mask.empty()) {
         out.job = maskJobName(app, claims);
         out.present = findChild(observed, "Job", out.job);
@@ -88,17 +87,19 @@ CopyProgress progressOfData(const ScalableApp& app, const Observed& observed) {
     const auto masking = tags ? tags->masking : std::string();
     if (out.present != nullptr && !lacksData) {
         if (endedAs(*out.present, "Complete") == nullptr) {
-            out.step = isFinished(*out.present) ? kMaskFailed : kMasking;
+            out.step = isFinished(*out.present) ? CopyStep::MaskFailed : CopyStep::Masking;
         } else if (tags && masking == "Failed") {
-            out.step = kMaskFailed;
+            out.step = CopyStep::MaskFailed;
             out.problem = tags->maskProblem;
         } else {
             out.awaitsPrimary = masking != "Off";
-            out.step = out.awaitsPrimary ? kMasking : kReleasing;
+            out.step = out.awaitsPrimary ? CopyStep::Masking : CopyStep::Releasing;
         }
     } else if (serversAreReady(app, observed)) {
-        out.step = lacksData ? kWaitingForData : out.job.empty() ? kReleasing : kMasking;
-        out.awaitsPrimary = out.step == kMasking && masking != "On";
+        out.step = lacksData         ? CopyStep::WaitingForData
+                   : out.job.empty() ? CopyStep::Releasing
+                                     : CopyStep::Masking;
+        out.awaitsPrimary = out.step == CopyStep::Masking && masking != "On";
     }
     return out;
 }
@@ -107,9 +108,9 @@ CopyProgress progressOfData(const ScalableApp& app, const Observed& observed) {
 // has begun.
 CopyProgress progressOf(const ScalableApp& app, const Observed& observed) {
     auto out = progressOfData(app, observed);
-    if ((out.present == nullptr || out.step == kReleasing) &&
+    if ((out.present == nullptr || out.step == CopyStep::Releasing) &&
         isolationOf(app, observed).holdsCopy) {
-        out.step = kWaitingForIsolation;
+        out.step = CopyStep::WaitingForIsolation;
         out.awaitsPrimary = false;
     }
     return out;
@@ -157,13 +158,13 @@ void prepareData(const ScalableApp& app, const Observed& observed, TierIntents& 
     });
     if (progress.awaitsPrimary) {
         out.requeueAfter = std::chrono::seconds(1);
-    } else if (progress.step == kMasking && progress.present == nullptr && !maskRuns) {
+    } else if (progress.step == CopyStep::Masking && progress.present == nullptr && !maskRuns) {
         if (auto job = maskJob(app, progress.job)) {
             out.objects.push_back(std::move(*job));
         } else {
             out.problem = invalidPatch(job.error().message);
         }
-    } else if (progress.step == kReleasing) {
+    } else if (progress.step == CopyStep::Releasing) {
         if (const auto until = heldUntil(observed)) {
             out.requeueAfter = untilAfter(*until, observed.now);
         } else {
@@ -201,30 +202,30 @@ TierIntents copyIntents(const ScalableApp& app, const Observed& observed) {
 }
 
 Cause finalCause(const char* reason, const std::string& detail, const std::string& subject = "") {
-    return {.reason = reason, .subject = subject, .detail = detail, .since = "", .needsHelp = true};
+    return {.reason = reason, .subject = subject, .detail = detail, .needsHelp = true};
 }
 
-void tellOfPreparation(const ScalableApp& app, const Observed& observed,
-                       const CopyProgress& progress, TierState& out) {
-    out.doing = progress.step;
+void reportCopyPreparation(const ScalableApp& app, const Observed& observed,
+                           const CopyProgress& progress, TierState& out) {
+    out.summary.copy.edit().step = progress.step;
     if (progress.present != nullptr) {
-        out.summary["job"] = progress.job;
+        out.summary.copy.edit().job = progress.job;
     }
-    if (progress.step == kWaitingForServers) {
+    if (progress.step == CopyStep::WaitingForServers) {
         out.progress = "waits for its servers";
-    } else if (progress.step == kWaitingForIsolation) {
+    } else if (progress.step == CopyStep::WaitingForIsolation) {
         out.progress = "waits for proof that its programs reach only its own pods and DNS";
         out.cause = isolationOf(app, observed).cause;
-    } else if (progress.step == kWaitingForData) {
+    } else if (progress.step == CopyStep::WaitingForData) {
         out.progress = "waits for its data: kubectl scalableapp copy SOURCE --name " + app.name +
                        " --to-namespace " + app.namespace_ + " --load";
-    } else if (progress.step == kReleasing) {
+    } else if (progress.step == CopyStep::Releasing) {
         out.progress = "its data is about to be released";
     } else if (progress.awaitsPrimary) {
         out.progress = progress.present == nullptr
                            ? "the database counts its rows for `copy.mask`"
                            : "the database checks `copy.mask`, and removes the old values";
-    } else if (progress.step == kMasking) {
+    } else if (progress.step == CopyStep::Masking) {
         out.progress = "`copy.mask` runs";
         out.cause =
             progress.present == nullptr ? std::nullopt : whyNotStarted(*progress.present, observed);
@@ -240,12 +241,10 @@ void tellOfPreparation(const ScalableApp& app, const Observed& observed,
     }
 }
 
-void tellOfIsolation(const ScalableApp& app, const Observed& observed, CopyGate gate,
-                     TierState& out) {
+void reportCopyIsolation(const ScalableApp& app, const Observed& observed, CopyGate gate,
+                         TierState& out) {
     const auto isolation = isolationOf(app, observed);
-    if (!isolation.verdict.empty()) {
-        out.summary["isolation"] = isolation.verdict;
-    }
+    out.summary.copy.edit().isolation = isolation.verdict;
     if (gate == CopyGate::Expired || !isIsolated(app, observed)) {
         return;
     }
@@ -265,9 +264,10 @@ TierState copyState(const ScalableApp& app, const Observed& observed) {
     TierState out;
     const auto gate = gateOf(app, observed);
     const bool masked = gate == CopyGate::Open && !app.copy->mask.empty();
-    out.summary = {{"masked", masked}};
+    auto& status = out.summary.copy.edit();
+    status.masked = masked;
     if (const auto expiry = expiryOf(app)) {
-        out.summary["expiresAt"] = app.copy->expiresAt;
+        status.expiresAt = app.copy->expiresAt;
         if (*expiry > observed.now) {
             // The wait is at most an hour, because timers stop while a machine sleeps.
             out.requeueAfter = std::min<std::chrono::milliseconds>(
@@ -275,28 +275,29 @@ TierState copyState(const ScalableApp& app, const Observed& observed) {
         }
     }
     if (gate == CopyGate::Open) {
+        status.step = CopyStep::Released;
         out.serving = true;
         out.settled = true;
         out.progress = std::string(masked ? "masked" : "not masked") +
                        (app.copy->expiresAt.empty() ? "" : ", expires at " + app.copy->expiresAt);
     } else if (gate == CopyGate::Closed) {
-        tellOfPreparation(app, observed, progressOf(app, observed), out);
+        reportCopyPreparation(app, observed, progressOf(app, observed), out);
     } else if (gate == CopyGate::Unisolated) {
-        tellOfPreparation(app, observed, {.step = kWaitingForIsolation}, out);
+        reportCopyPreparation(app, observed, {.step = CopyStep::WaitingForIsolation}, out);
     } else if (gate == CopyGate::Expired) {
-        out.doing = kExpired;
+        status.step = CopyStep::Expired;
         out.progress =
             "`copy.expiresAt` was " + app.copy->expiresAt + ", so its pods and PVCs are removed";
         out.cause = finalCause(kExpired, out.progress);
         out.conditions.push_back(
             {.type = kExpired, .value = true, .reason = kExpired, .message = out.progress});
     } else {
-        out.doing = kVolumesExist;
+        status.step = CopyStep::VolumesExist;
         out.progress = "an earlier application of this name has left PVCs, which a copy never uses";
         out.cause = finalCause(kVolumesExist, out.progress);
     }
-    out.summary["step"] = out.doing.empty() ? kReleased : out.doing;
-    tellOfIsolation(app, observed, gate, out);
+    out.doing = out.settled ? "" : api::word(status.step);
+    reportCopyIsolation(app, observed, gate, out);
     return out;
 }
 

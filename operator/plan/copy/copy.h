@@ -7,12 +7,6 @@
 
 namespace plan {
 
-// Values of `status.copy.step` that the plugin waits for.
-inline constexpr const char* kWaitingForData = "WaitingForData";
-inline constexpr const char* kMaskFailed = "MaskFailed";
-inline constexpr const char* kReleasing = "Releasing";
-inline constexpr const char* kReleased = "Released";
-
 Tier copyTier();
 
 // Returns the database setting that tells the primary when the mask may run

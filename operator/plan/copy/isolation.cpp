@@ -1,12 +1,14 @@
 #include "plan/copy/isolation.h"
 
 #include <algorithm>
+#include <ranges>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "api/labels.h"
 #include "api/pod.h"
+#include "base/text.h"
 #include "plan/common/children.h"
 #include "plan/common/copy_gate.h"
 #include "plan/common/exporter.h"
@@ -20,15 +22,12 @@
 namespace plan {
 namespace {
 
+using api::Isolation;
 using api::ScalableApp;
 using base::Json;
 
 constexpr const char* kCheckLabel = "scalableapp.dev/isolation-check";
 constexpr int64_t kAllowedCheckPort = 8471;  // the check expects the next port to be blocked
-
-constexpr const char* kCheckingIsolation = "Checking";
-constexpr const char* kNotEnforced = "NotEnforced";
-constexpr const char* kUnknownIsolation = "Unknown";
 
 std::string isolationTargetName(const ScalableApp& app) {
     return isolationName(app) + "-peer";
@@ -135,29 +134,31 @@ Json isolationJob(const ScalableApp& app, const Observed& observed, const std::s
     return out;
 }
 
-std::string verdictOfCheck(const ScalableApp& app, const Observed& observed) {
-    const auto isResult = [](const std::string& text) {
-        return text == kIsolationEnforced || text == kNotEnforced;
+Isolation verdictOfCheck(const ScalableApp& app, const Observed& observed) {
+    const auto isResult = [](std::optional<Isolation> verdict) {
+        return verdict == Isolation::Enforced || verdict == Isolation::NotEnforced;
     };
     const auto* job = findChild(observed, "Job", isolationCheckName(app));
     if (job == nullptr) {
-        return kCheckingIsolation;
+        return Isolation::Checking;
     }
     for (const auto* pod : podsOfJob(*job, observed)) {
-        if (const auto end = api::mainContainerStatus(*pod).exit;
-            end && (isResult(end->message) || end->message == kUnknownIsolation)) {
-            return end->message;
+        // The probe's termination message is one word.
+        const auto end = api::mainContainerStatus(*pod).exit;
+        const auto verdict = api::parseWord<Isolation>(end ? end->message : "");
+        if (isResult(verdict) || verdict == Isolation::Unknown) {
+            return *verdict;
         }
     }
     if (!isFinished(*job)) {
-        return kCheckingIsolation;
+        return Isolation::Checking;
     }
     // The pod of a finished Job may have been removed since.
-    const auto earlier = base::textAt(app.remembered.copy, "/isolation");
-    return isResult(earlier) ? earlier : kUnknownIsolation;
+    const auto earlier = app.status.copy->isolation.value_or(Isolation::Unknown);
+    return isResult(earlier) ? earlier : Isolation::Unknown;
 }
 
-Isolation lackOfIsolation(const char* verdict, const char* reason, const std::string& detail) {
+CopyIsolation lackOfIsolation(Isolation verdict, const char* reason, const std::string& detail) {
     Cause cause;
     cause.reason = reason;
     cause.detail = detail +
@@ -167,14 +168,11 @@ Isolation lackOfIsolation(const char* verdict, const char* reason, const std::st
     return {.verdict = verdict, .holdsCopy = true, .cause = std::move(cause)};
 }
 
-Isolation openedBy(const ScalableApp& app, const std::vector<std::string>& policies) {
+CopyIsolation openedBy(const ScalableApp& app, const std::vector<std::string>& policies) {
     constexpr size_t kMostNames = 3;
-    std::string names = policies.front();
-    for (size_t i = 1; i < std::min(policies.size(), kMostNames); ++i) {
-        names += ", " + policies[i];
-    }
+    const auto names = base::join(policies | std::views::take(kMostNames), ", ");
     return lackOfIsolation(
-        "Opened", kIsolationOpened,
+        Isolation::Opened, kIsolationOpened,
         (policies.size() == 1 ? "the NetworkPolicy " + names + " lets"
                               : "the NetworkPolicies " + names +
                                     (policies.size() > kMostNames ? " and others let" : " let")) +
@@ -186,13 +184,14 @@ Isolation openedBy(const ScalableApp& app, const std::vector<std::string>& polic
 
 }  // namespace
 
-Isolation isolationOf(const ScalableApp& app, const Observed& observed) {
+CopyIsolation isolationOf(const ScalableApp& app, const Observed& observed) {
     if (!isIsolated(app, observed)) {
-        return {.verdict = app.copy->isolated.has_value() ? "Off" : ""};
+        return {.verdict =
+                    app.copy->isolated.has_value() ? std::optional(Isolation::Off) : std::nullopt};
     }
     const auto& environment = observed.environment;
     if (!environment.policiesProblem.empty()) {
-        auto out = lackOfIsolation(kUnknownIsolation, kIsolationUnknown,
+        auto out = lackOfIsolation(Isolation::Unknown, kIsolationUnknown,
                                    "the operator cannot list the namespace's NetworkPolicies (" +
                                        environment.policiesProblem + "), and tries again");
         out.cause->needsHelp = false;
@@ -204,26 +203,27 @@ Isolation isolationOf(const ScalableApp& app, const Observed& observed) {
     const auto verdict = verdictOfCheck(app, observed);
     const auto again =
         "check again: kubectl -n " + app.namespace_ + " delete job " + isolationCheckName(app);
-    if (verdict == kNotEnforced) {
-        return lackOfIsolation(kNotEnforced, kIsolationNotEnforced,
+    if (verdict == Isolation::NotEnforced) {
+        return lackOfIsolation(Isolation::NotEnforced, kIsolationNotEnforced,
                                "the cluster does not enforce the copy's NetworkPolicy, so its "
                                "programs could reach production: use a network plugin that does, "
                                "and " +
                                    again);
     }
-    if (verdict == kUnknownIsolation) {
+    if (verdict == Isolation::Unknown) {
         return lackOfIsolation(
-            kUnknownIsolation, kIsolationUnknown,
+            Isolation::Unknown, kIsolationUnknown,
             "the check of the copy's NetworkPolicy had no result, or its pods did not reach each "
             "other; to " +
                 again);
     }
-    Isolation out{.verdict = verdict,
-                  .holdsCopy = verdict != kIsolationEnforced ||
-                               findChild(observed, "NetworkPolicy", isolationName(app)) == nullptr};
+    CopyIsolation out{
+        .verdict = verdict,
+        .holdsCopy = verdict != Isolation::Enforced ||
+                     findChild(observed, "NetworkPolicy", isolationName(app)) == nullptr};
     for (const auto& name : {isolationTargetName(app), isolationCheckName(app)}) {
         const auto* job = findChild(observed, "Job", name);
-        if (verdict == kCheckingIsolation && job != nullptr && !out.cause) {
+        if (verdict == Isolation::Checking && job != nullptr && !out.cause) {
             out.cause = whyNotStarted(*job, observed);
         }
     }
@@ -242,7 +242,7 @@ void addIsolation(const ScalableApp& app, const Observed& observed, TierIntents&
     if (check != nullptr) {
         out.staying.push_back(check);
     }
-    if (observed.assumeServing || isolationOf(app, observed).verdict != kCheckingIsolation ||
+    if (observed.assumeServing || isolationOf(app, observed).verdict != Isolation::Checking ||
         findChild(observed, "NetworkPolicy", isolationCheckName(app)) == nullptr) {
         return;
     }

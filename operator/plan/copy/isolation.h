@@ -5,7 +5,6 @@
 #pragma once
 
 #include <optional>
-#include <string>
 
 #include "api/scalable_app.h"
 #include "plan/tier.h"
@@ -16,15 +15,15 @@ inline constexpr const char* kIsolationNotEnforced = "IsolationNotEnforced";
 inline constexpr const char* kIsolationOpened = "IsolationOpened";
 inline constexpr const char* kIsolationUnknown = "IsolationUnknown";
 
-struct Isolation {
+struct CopyIsolation {
     // The value of `status.copy.isolation`. It is empty for a copy from before isolation was the
     // default.
-    std::string verdict = {};
+    std::optional<api::Isolation> verdict = {};
     bool holdsCopy = false;  // if true, no further pod with the application's code may start
     std::optional<Cause> cause = {};
 };
 
-Isolation isolationOf(const api::ScalableApp& app, const Observed& observed);
+CopyIsolation isolationOf(const api::ScalableApp& app, const Observed& observed);
 
 // Adds the NetworkPolicies and the check's Jobs, and removes unneeded Jobs from `out.staying`.
 void addIsolation(const api::ScalableApp& app, const Observed& observed, TierIntents& out);

@@ -11,11 +11,11 @@ bool isAgeWarning(const std::string& word) {
            word == "SequenceRunningOut";
 }
 
-std::map<std::string, double> ageWarningsIn(const base::Json& status) {
+std::map<std::string, double> ageWarningsIn(const api::AppStatus& status) {
     std::map<std::string, double> out;
-    for (const auto& warning : base::arrayAt(status, "/warnings")) {
-        if (const auto word = base::textAt(warning, "/reason"); isAgeWarning(word)) {
-            out[word] = 1;
+    for (const auto& warning : status.warnings) {
+        if (isAgeWarning(warning.reason)) {
+            out[warning.reason] = 1;
         }
     }
     return out;
@@ -29,16 +29,14 @@ void reportAge(const Cluster& db, const DatabaseCluster& cluster, TierState& out
     if (primary == nullptr) {
         return;
     }
-    const auto connect = ". To connect: kubectl scalableapp psql " + db.app.name + " -n " +
-                         db.app.namespace_ +
-                         (db.number == 0 ? "" : " --cluster " + std::to_string(db.number));
+    const auto connect = ". To connect: kubectl scalableapp psql " + pluginArguments(db);
     for (const auto& finding : primary->tags.age) {
         const auto text = lineOf(finding.message, kLongestAgeFinding) + connect;
         if (isAgeWarning(finding.reason) || finding.reason == kVacuumHeldBack ||
             finding.reason == "ExtensionOutdated") {
             out.warnings.push_back({.reason = finding.reason, .message = text});
         } else if (finding.reason == "Wraparound") {
-            out.cause = Cause{.reason = "Wraparound", .subject = "", .detail = text, .since = ""};
+            out.cause = Cause{.reason = "Wraparound", .detail = text};
             out.serving = false;
             out.settled = false;
         }

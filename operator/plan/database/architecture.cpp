@@ -4,11 +4,10 @@
 #include <array>
 #include <string>
 
-#include "api/pod.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
 #include "plan/database/for_backups.h"
-#include "plan/database/names.h"
+#include "plan/database/refusals.h"
 
 namespace plan {
 namespace {
@@ -45,16 +44,8 @@ std::string architectureOfPrimary(const DatabaseCluster& cluster) {
     return runsOnIt && isLabel ? recorded : "";
 }
 
-// Whether the member refused to start on its node's architecture. The matched text comes from
-// refusal_of_architecture in operator/patroni/collation.py.
-bool hasRefusedArchitecture(const Json* pod) {
-    const auto server = api::containerStatus(*pod, kPostgresContainer);
-    const auto end = server.exit ? server.exit : server.lastExit;
-    return !server.running && end && end->message.contains("reads them differently");
-}
-
 bool hasStrayMember(const SetView& view, const DatabaseCluster& cluster, const std::string& home) {
-    return std::ranges::any_of(view.pods, hasRefusedArchitecture) ||
+    return startRefusalsOf(view).architecture ||
            std::ranges::any_of(cluster.members, [&](const DatabaseMember& member) {
                return !member.tags.architecture.empty() && member.tags.architecture != home;
            });

@@ -88,7 +88,7 @@ void followServiceAccount(const ScalableApp& app, Json& pod) {
     }
 }
 
-void signInInitContainer(Json& pod) {
+void moveRestoreCaToInitContainer(Json& pod) {
     auto& mounts = pod["spec"]["containers"][0]["volumeMounts"];
     const auto key = std::ranges::find_if(
         mounts, [](const Json& one) { return base::viewAt(one, "/name") == "secret-restore-ca"; });
@@ -215,7 +215,7 @@ base::Result<Json> bundlePod(const ScalableApp& app, const BundlePod& pod) {
         addVolume({{"name", "patroni"}, {"emptyDir", Json::object()}}, "/patroni", true, out);
     }
     mountSecrets(pod.secrets, out);
-    signInInitContainer(out);
+    moveRestoreCaToInitContainer(out);
     for (const auto& sidecar : pod.sidecars) {
         out["spec"]["containers"].push_back(sidecar);
     }
@@ -272,7 +272,7 @@ bool databaseSlotsAreFull(const api::ScalableApp& app, const Observed& observed,
 
 bool slotsOfAnyClusterAreFull(const api::ScalableApp& app, const Observed& observed) {
     for (int64_t cluster = 0; cluster < api::kMostClusters; ++cluster) {
-        if ((cluster == 0 || app.remembered.cluster(cluster).listed) &&
+        if ((cluster == 0 || !app.status.sharding->cluster(cluster).name.empty()) &&
             databaseSlotsAreFull(app, observed, cluster)) {
             return true;
         }

@@ -31,7 +31,7 @@ void followServiceAccount(const api::ScalableApp& app, base::Json& pod);
 
 // Moves the mount "restore-ca", if there is one, into the init container. The init container signs
 // a certificate, which the pod's program deletes before it runs any SQL of the user.
-void signInInitContainer(base::Json& pod);
+void moveRestoreCaToInitContainer(base::Json& pod);
 
 // Returns the mounts of the application's CA, and of the user's certificate if there is one.
 std::vector<SecretMount> certificateMounts(const api::ScalableApp& app);

@@ -44,7 +44,7 @@ std::optional<contract::ShardsTag> moverTag(const api::ScalableApp& app, const O
 std::string shardInMotion(const Cluster& db, const Observed& observed) {
     const auto mover = moverTag(db.app, observed);
     if (!mover) {
-        return db.app.remembered.sharding.moving;
+        return db.app.status.sharding->move->name;
     }
     constexpr size_t kLongestShard = 63;
     return mover->move ? lineOf(mover->move->name, kLongestShard) : "";
@@ -54,7 +54,7 @@ std::string shardInMotion(const Cluster& db, const Observed& observed) {
 // that is about to be removed is not worth an upgrade, and pg_upgrade refuses a closed database,
 // such as the old copy of a shard.
 std::string unfinishedMove(const Cluster& db, int64_t clusters, const Observed& observed) {
-    for (const auto& one : db.app.remembered.sharding.map) {
+    for (const auto& one : db.app.status.sharding->shards) {
         if (one.cluster.value_or(0) >= clusters) {
             return "the move of " + one.name;
         }
@@ -69,7 +69,6 @@ std::string underWay(Work work, const Cluster& db, const Observed& observed, Wor
     using enum Work;
     const auto& app = db.app;
     const auto recorded = recordedOperation(app, db.name());
-    const std::string running = recorded && recorded->running() ? recorded->kind : "";
     switch (work) {
         case Upgrade:
             return upgradeIsUnderWay(app) ? "the major upgrade" : "";
@@ -88,11 +87,15 @@ std::string underWay(Work work, const Cluster& db, const Observed& observed, Wor
         case Import:
             return usesImportSource(app) ? "the import" : "";
         case Cutover:
-            return running == kCutover || running == kCancelImport ? "the end of the import" : "";
+            return recorded && recorded->running() && isOfImport(*recorded)
+                       ? "the end of the import"
+                       : "";
         case Restore:
-            return db.spec.restore && db.remembered.database.timeline == 0 ? "the restore" : "";
+            return db.spec.restore && db.status()->timeline == 0 ? "the restore" : "";
         case Handover:
-            return isDraining(app) || app.remembered.region.handingOver ? "the handover" : "";
+            return isDraining(app) || app.status.geo->state == api::RegionState::HandingOver
+                       ? "the handover"
+                       : "";
         case Release:
             return previousReleaseServes(app)
                        ? "the release of " + app.candidate().web.image +
@@ -112,9 +115,9 @@ std::string underWay(Work work, const Cluster& db, const Observed& observed, Wor
 }  // namespace
 
 bool isSplitting(const api::ScalableApp& app) {
-    const auto& sharding = app.remembered.sharding;
-    return std::ranges::any_of(sharding.map, &api::Shard::inApp) &&
-           std::ranges::any_of(sharding.map, [](const api::Shard& one) {
+    const auto& shards = app.status.sharding->shards;
+    return std::ranges::any_of(shards, &api::Shard::inApp) &&
+           std::ranges::any_of(shards, [](const api::Shard& one) {
                return one.name.starts_with(kShardPrefix) && one.cluster && !one.inApp;
            });
 }

@@ -19,22 +19,21 @@ namespace {
 // A standby needs some seconds to connect after its start and after a failover.
 constexpr std::chrono::seconds kTimeToConnect{20};
 
-bool hadTimeToConnect(const std::string& since, base::WallTime now) {
-    base::WallTime begin;
-    return base::parseTime(since, begin) && now >= begin + kTimeToConnect;
+// Returns when the standbys have had time to connect, or nothing unless DatabaseReady is False.
+std::optional<base::WallTime> endOfTimeToConnect(const api::ScalableApp& app) {
+    const auto* ready = api::findCondition(app.status.conditions, kDatabaseCondition);
+    base::WallTime since;
+    const bool isDown = ready != nullptr && ready->status == api::kFalse &&
+                        base::parseTime(ready->lastTransitionTime, since);
+    return isDown ? std::optional(since + kTimeToConnect) : std::nullopt;
 }
 
 }  // namespace
 
 std::optional<std::chrono::milliseconds> untilCausesChange(const api::ScalableApp& app,
                                                            base::WallTime now) {
-    const auto* ready = api::findCondition(app.conditions, kDatabaseCondition);
-    base::WallTime since;
-    if (ready == nullptr || ready->status != api::kFalse ||
-        !base::parseTime(ready->lastTransitionTime, since) || now >= since + kTimeToConnect) {
-        return std::nullopt;
-    }
-    return untilAfter(since + kTimeToConnect, now);
+    const auto end = endOfTimeToConnect(app);
+    return end && now < *end ? std::optional(untilAfter(*end, now)) : std::nullopt;
 }
 
 std::optional<Cause> fullDisk(const Cluster& db, const DatabaseCluster& cluster) {
@@ -46,7 +45,6 @@ std::optional<Cause> fullDisk(const Cluster& db, const DatabaseCluster& cluster)
                              "less than 32 MiB are free: raise `database.storage.sizeGiB`, "
                              "which is " +
                              std::to_string(db.spec.storage.sizeGiB),
-                         .since = "",
                          .needsHelp = true};
         }
     }
@@ -63,7 +61,6 @@ std::optional<Cause> stoppedWrites(const Cluster& db, const DatabaseCluster& clu
         cluster.members, [](const DatabaseMember& one) { return one.tags.walFillsVolume; });
     return Cause{
         .reason = "WritesStopped",
-        .subject = "",
         .detail =
             "the primary refuses writes, because WAL that waits for the backup repository "
             "nearly fills the volume of " +
@@ -72,8 +69,7 @@ std::optional<Cause> stoppedWrites(const Cluster& db, const DatabaseCluster& clu
             "`database.storage." +
             (db.spec.maxSizeGiB ? "sizeGiB` and `maxSizeGiB` above the size of the PVCs"
                                 : "sizeGiB`") +
-            ", or set `database.backup.whenStalled` to KeepServing, which discards that WAL",
-        .since = ""};
+            ", or set `database.backup.whenStalled` to KeepServing, which discards that WAL"};
 }
 
 std::optional<Cause> unknownTimeZone(const api::Database& database,
@@ -82,7 +78,7 @@ std::optional<Cause> unknownTimeZone(const api::Database& database,
     // a correction.
     for (const auto& member : cluster.members) {
         api::NameValue rejected{"timezone", member.tags.unknownTimeZone};
-        if (std::ranges::find(database.parameters, rejected) != database.parameters.end()) {
+        if (std::ranges::contains(database.parameters, rejected)) {
             return invalidParameter(rejected,
                                     "write a time zone that `database.image` knows, such as UTC "
                                     "or Europe/Berlin");
@@ -97,8 +93,7 @@ std::optional<Cause> stoppedServer(const DatabaseCluster& cluster) {
             return Cause{.reason = "PostgreSQLDown",
                          .subject = member.name,
                          .detail = "PostgreSQL does not start: see `kubectl logs " + member.name +
-                                   "`, and revert the last change of `database.parameters`",
-                         .since = ""};
+                                   "`, and revert the last change of `database.parameters`"};
         }
     }
     return std::nullopt;
@@ -109,9 +104,7 @@ std::optional<Cause> brokenLogin(const Cluster& db, const DatabaseCluster& clust
     if (primary == nullptr) {
         return std::nullopt;
     }
-    const std::string psql =
-        "`kubectl scalableapp psql " + db.app.name + " -n " + db.app.namespace_ +
-        (db.number == 0 ? "" : " --cluster " + std::to_string(db.number)) + " -- ";
+    const std::string psql = "`kubectl scalableapp psql " + pluginArguments(db) + " -- ";
     const std::string secret = "the Secret `" + databaseBindingName(db.app) + "`";
     const std::map<std::string, std::string> details{
         {"DatabaseMissing", "the database in " + secret +
@@ -135,18 +128,16 @@ std::optional<Cause> brokenLogin(const Cluster& db, const DatabaseCluster& clust
              ", or raise `max_connections` in `database.parameters`"}};
     if (cluster.follows && primary->tags.login == "LoginFailed") {
         return Cause{.reason = primary->tags.login,
-                     .subject = "",
                      .detail = secret +
                                " has another password than the primary region: apply the output "
                                "of `kubectl scalableapp region secret " +
-                               db.app.name + "` from there",
-                     .since = ""};
+                               db.app.name + "` from there"};
     }
     auto found = details.find(primary->tags.login);
     if (found == details.end()) {
         return std::nullopt;
     }
-    return Cause{.reason = found->first, .subject = "", .detail = found->second, .since = ""};
+    return Cause{.reason = found->first, .detail = found->second};
 }
 
 std::optional<Cause> lostData(const Cluster& db, const DatabaseCluster& cluster, int64_t size) {
@@ -157,13 +148,11 @@ std::optional<Cause> lostData(const Cluster& db, const DatabaseCluster& cluster,
     }
     const auto scope = db.writeName();
     return Cause{.reason = "DataMissing",
-                 .subject = "",
                  .detail =
                      "the database had data, and every member's volume is empty; restore a "
                      "PVC, or start with an empty database: `kubectl -n " +
                      db.app.namespace_ + " delete endpoints " + scope + " " + scope + "-sync " +
                      scope + "-config`",
-                 .since = "",
                  .needsHelp = true};
 }
 
@@ -178,8 +167,7 @@ std::optional<Cause> stalledStandby(const api::ScalableApp& app, const DatabaseC
                  .detail = "it receives no WAL from " + cluster.primary()->name +
                            " and serves no reads; if that WAL was removed, it clones the primary "
                            "again by itself; otherwise see `kubectl -n " +
-                           app.namespace_ + " logs " + stalled->name + "`",
-                 .since = ""};
+                           app.namespace_ + " logs " + stalled->name + "`"};
 }
 
 std::optional<Cause> stalledReplay(const api::ScalableApp& app, const DatabaseCluster& cluster) {
@@ -193,18 +181,16 @@ std::optional<Cause> stalledReplay(const api::ScalableApp& app, const DatabaseCl
                  .detail =
                      "the standby stopped replaying WAL, and serves no reads until it has "
                      "caught up; check its volume, or restart it: `kubectl -n " +
-                     app.namespace_ + " delete pod " + stalled->name + "`",
-                 .since = ""};
+                     app.namespace_ + " delete pod " + stalled->name + "`"};
 }
 
 std::optional<Cause> noSafeStandby(const api::ScalableApp& app, const DatabaseCluster& cluster,
                                    base::WallTime now) {
-    const auto* ready = api::findCondition(app.conditions, kDatabaseCondition);
+    const auto connected = endOfTimeToConnect(app);
     const bool regionObjects = std::ranges::any_of(cluster.members, [](const auto& member) {
         return member.tags.region && member.tags.region->writable == false;
     });
-    if (cluster.hasLeader() || regionObjects || ready == nullptr || ready->status != api::kFalse ||
-        !hadTimeToConnect(ready->lastTransitionTime, now)) {
+    if (cluster.hasLeader() || regionObjects || !connected || now < *connected) {
         return std::nullopt;
     }
     const DatabaseMember* best = nullptr;
@@ -222,13 +208,11 @@ std::optional<Cause> noSafeStandby(const api::ScalableApp& app, const DatabaseCl
         return std::nullopt;
     }
     return Cause{.reason = "NoSafeStandby",
-                 .subject = "",
                  .detail =
                      "no standby is known to have the last commits, so the database waits "
                      "for its primary; if that is gone for good: `kubectl -n " +
                      app.namespace_ + " annotate --overwrite pod " + best->name + " " +
-                     kPromoteAnnotation + "=" + kAcceptDataLoss + "`",
-                 .since = ""};
+                     kPromoteAnnotation + "=" + kAcceptDataLoss + "`"};
 }
 
 }  // namespace plan

@@ -5,10 +5,7 @@
 namespace plan {
 
 Cluster clusterOf(const api::ScalableApp& app, int64_t number) {
-    Cluster out{.app = app,
-                .number = number,
-                .spec = app.database.value_or(api::Database{}),
-                .remembered = app.remembered.cluster(number)};
+    Cluster out{.app = app, .number = number, .spec = app.database.value_or(api::Database{})};
     if (number == 0) {
         return out;
     }

@@ -16,7 +16,10 @@ struct Cluster {
     const api::ScalableApp& app;
     int64_t number = 0;
     api::Database spec;  // `spec.database` as it applies to this cluster
-    const api::RememberedCluster& remembered;
+
+    // The cluster's parts of the last status.
+    const api::Part<api::DatabaseStatus>& status() const { return app.status.databaseOf(number); }
+    const api::Part<api::BackupStatus>& backupStatus() const { return app.status.backupOf(number); }
 
     std::string id() const { return clusterId(number); }
     std::string tier() const { return memberTier(number); }
@@ -24,6 +27,12 @@ struct Cluster {
     std::string writeName() const { return databaseWriteName(app, number); }
     std::string readName() const { return databaseReadName(app, number); }
 };
+
+// Returns the arguments that select the cluster in a command of the plugin, such as "shop -n prod".
+inline std::string pluginArguments(const Cluster& db) {
+    return db.app.name + " -n " + db.app.namespace_ +
+           (db.number == 0 ? "" : " --cluster " + std::to_string(db.number));
+}
 
 // Returns the cluster with this number. The spec must have `database`.
 Cluster clusterOf(const api::ScalableApp& app, int64_t number = 0);

@@ -1,8 +1,9 @@
 #include "plan/database/contract.h"
 
-#include <cstdlib>
 #include <type_traits>
 #include <utility>
+
+#include "base/decimal.h"
 
 namespace plan::contract {
 namespace {
@@ -107,7 +108,7 @@ bool decode(const Json& json, Value& out) {
         if constexpr (kIs<Value, std::map>) {
             for (const auto& [name, item] : json.items()) {
                 if constexpr (std::is_same_v<typename Value::key_type, int64_t>) {
-                    decode(item, out[std::strtoll(name.c_str(), nullptr, 10)]);
+                    decode(item, out[base::leadingNumber(name).value_or(0)]);
                 } else {
                     decode(item, out[name]);
                 }

@@ -12,6 +12,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "base/json.h"
@@ -20,6 +21,17 @@ namespace plan::contract {
 
 // The protocol version. Raise it when one side has to know that the other supports something new.
 inline constexpr int64_t kProtocol = 1;
+
+// Fixed markers in the members' messages, which refusals.cpp reads.
+inline constexpr std::string_view kInitdbFailed = "initdb failed: ";
+inline constexpr std::string_view kRestoreFailed = "restore failed: ";
+inline constexpr std::string_view kNeedsGiB = " (needsGiB=";
+inline constexpr std::string_view kMajorOfData = "the data is of PostgreSQL ";
+inline constexpr std::string_view kMajorOfBackup = "restore failed: the backup is of PostgreSQL ";
+inline constexpr std::string_view kMajorOfPeer = " runs PostgreSQL ";
+inline constexpr std::string_view kOtherArchitecture = "reads them differently";
+// The start of a GuardFinding's message about a deadlock (DEADLOCK in patroni/guard/locks.py).
+inline constexpr std::string_view kDeadlock = "it was in a deadlock";
 
 // These functions are instantiated only for the types that contract.cpp lists.
 template <class Value>

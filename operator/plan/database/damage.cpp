@@ -65,7 +65,7 @@ std::string remedyOf(const Cluster& db, const DatabaseCluster& cluster, const st
     const auto clone = "kubectl -n " + db.app.namespace_ + " delete pvc/data-" + damaged + " pod/" +
                        damaged + " --wait=false";
     const auto isSound = [&](const DatabaseMember& member) {
-        return std::ranges::find(all, member.name, &Damage::member) == all.end();
+        return !std::ranges::contains(all, member.name, &Damage::member);
     };
     if (damaged.empty()) {
         return "To learn which member has them: kubectl scalableapp backup now" + ofApp + " --full";
@@ -95,7 +95,7 @@ void reportDamage(const Cluster& db, const DatabaseCluster& cluster, const Obser
     const auto all = damageIn(cluster, pageChecksOf(db, observed));
     std::vector<std::string> reported;
     for (const auto& damage : all) {
-        if (std::ranges::find(reported, damage.member) != reported.end()) {
+        if (std::ranges::contains(reported, damage.member)) {
             continue;
         }
         reported.push_back(damage.member);

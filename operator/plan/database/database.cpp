@@ -18,8 +18,8 @@
 #include "plan/database/names.h"
 #include "plan/database/objects.h"
 #include "plan/database/observed.h"
-#include "plan/database/origin.h"
 #include "plan/database/pods.h"
+#include "plan/database/refusals.h"
 #include "plan/database/scale_down.h"
 #include "plan/database/sets.h"
 #include "plan/database/settings.h"
@@ -49,7 +49,7 @@ base::Result<Json> members(const Cluster& db, const MemberSet& set, const SetVie
     Json out = statefulSet(db.app, set, view,
                            {.replicas = replicas,
                             .pod = *pod,
-                            .keepsTemplate = ran && majorOfRefusedData(view) == 0,
+                            .keepsTemplate = ran && startRefusalsOf(view).major == 0,
                             .inputs = memberInputs(db, image, present)});
     pinMembers(view, cluster, *pod, out);
     recordZones(db.app, present, out);
@@ -131,9 +131,9 @@ bool wanted(const ScalableApp& app) {
     return app.database.has_value();
 }
 
-void recoverDatabase(const ScalableApp& app, const Observed& observed, api::Remembered& out) {
+void recoverDatabase(const ScalableApp& app, const Observed& observed, api::AppStatus& out) {
     if (wanted(app)) {
-        recoverImport(app, observed, out.clusters[0].database);
+        recoverImport(app, observed, out);
         recoverUpgrade(app, observed, out);
     }
 }
@@ -180,8 +180,8 @@ std::vector<Binding> bindings(const ScalableApp& app) {
     return out;
 }
 
-std::vector<TierRow> databaseRows(const base::Json& app) {
-    return rowsOfSets(app, kDatabaseTier, [](const std::string&) -> TierRow {
+std::vector<TierRow> databaseRows(const Json&, const api::AppStatus& status) {
+    return rowsOfSets(status, kDatabaseTier, [](const std::string&) -> TierRow {
         return {.title = "Database", .engine = "PostgreSQL", .hasPrimary = true, .cluster = "0"};
     });
 }

@@ -59,14 +59,12 @@ std::optional<Cause> causeIn(const contract::ObjectsTag& result) {
                      .detail =
                          "the image does not have it: correct its name, or set "
                          "`database.image` to an image that has it",
-                     .since = "",
                      .needsHelp = true};
     }
     if (result.reason == "CannotCreate") {
         return Cause{.reason = "CannotCreate",
                      .subject = lineOf(result.subject, kLongestObjectMessage),
-                     .detail = lineOf(result.message, kLongestObjectMessage),
-                     .since = ""};
+                     .detail = lineOf(result.message, kLongestObjectMessage)};
     }
     return std::nullopt;
 }
@@ -130,10 +128,10 @@ std::vector<Binding> declaredBindings(const ScalableApp& app) {
 
 std::vector<SecretIntent> declaredSecrets(const Cluster& db, const Observed& observed) {
     std::vector<SecretIntent> out;
-    const auto& made = db.remembered.database.secrets;
+    const auto& made = db.status()->secrets;
     for (const auto& login : loginsOf(db.spec.objects)) {
         const auto name = secretNameOf(db.app, login.role);
-        if (std::ranges::find(made, name) == made.end() ||
+        if (!std::ranges::contains(made, name) ||
             secretMayBeMissing(observed, "StatefulSet", db.name(), name)) {
             out.push_back(loginSecret(db.app, {.secret = name,
                                                .tier = kDatabaseTier,
@@ -159,7 +157,7 @@ std::vector<PodRequest> passwordCommands(const Cluster& db, const Observed& obse
     // The loop is over the spec's logins, because a pod's answer must not choose which password it
     // gets.
     for (const auto& login : loginsOf(db.spec.objects)) {
-        if (std::ranges::find(lacking, login.role) == lacking.end()) {
+        if (!std::ranges::contains(lacking, login.role)) {
             continue;
         }
         if (auto command = passwordCommand(db, observed, login.role, purposeOf(login.role))) {
@@ -175,7 +173,7 @@ void reportDeclared(const Cluster& db, const DatabaseCluster& cluster, TierState
     }
     if (db.app.management == api::Management::Manage) {
         for (const auto& login : loginsOf(db.spec.objects)) {
-            out.summary["secrets"].push_back(secretNameOf(db.app, login.role));
+            out.summary.database.edit().secrets.push_back(secretNameOf(db.app, login.role));
         }
     }
     const auto* result = resultOf(db, cluster);

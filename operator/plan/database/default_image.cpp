@@ -4,8 +4,8 @@
 
 #include "plan/common/image_tag.h"
 #include "plan/database/observed.h"
-#include "plan/database/origin.h"
 #include "plan/database/pods.h"
+#include "plan/database/refusals.h"
 #include "plan/database/sets.h"
 #include "plan/stateful/data_image.h"
 #include "plan/stateful/kept_template.h"
@@ -39,7 +39,7 @@ bool maySortByLibrary(const DatabaseCluster& cluster, bool withOldLibrary) {
 
 std::string stepToMajor(const Cluster& db, int64_t data, int64_t major) {
     const auto stay = "set `database.image` to an image of PostgreSQL " + std::to_string(data);
-    if (major == db.remembered.database.keptMajorVersion) {
+    if (major == db.status()->keptMajorVersion) {
         return "to go back to the data from before the upgrade, set `database.upgradeTo` to " +
                std::to_string(major) + "; to delete that data, " + stay;
     }
@@ -53,7 +53,7 @@ std::string stepToMajor(const Cluster& db, int64_t data, int64_t major) {
 // Returns the major version of the data as the primary last reported it, or 0 if it is unknown.
 int64_t reportedMajor(const Cluster& db, const DatabaseCluster& cluster) {
     const auto* primary = cluster.primary();
-    const int64_t remembered = db.remembered.database.majorVersion;
+    const int64_t remembered = db.status()->majorVersion;
     return primary == nullptr ? remembered : primary->tags.major.value_or(remembered);
 }
 
@@ -94,19 +94,12 @@ std::string stepToPostgres(const Cluster& db, const Observed& observed,
 
 // Returns the major version of the primary region while this region has never had data, or 0.
 int64_t majorOfPrimaryRegion(const Cluster& db, const Observed& observed) {
-    // This text is part of a message from operator/patroni/regions/view.py.
-    constexpr std::string_view kRuns = " runs PostgreSQL ";
-    if (!db.app.geo || db.remembered.database.timeline > 0) {
+    if (!db.app.geo || db.status()->timeline > 0) {
         return 0;
     }
     for (const auto& member : databaseCluster(db, observed).members) {
-        const auto& region = member.tags.region;
-        if (region && region->noData && region->reason == "VersionMismatch") {
-            const auto message = region->message.value_or("");
-            const size_t at = message.find(kRuns);
-            const auto version =
-                at == std::string::npos ? Version() : versionIn(message.substr(at + kRuns.size()));
-            return version.empty() ? 0 : version[0];
+        if (const auto major = member.tags.region.transform(refusedMajorOf); major > 0) {
+            return *major;
         }
     }
     return 0;
@@ -138,13 +131,12 @@ std::optional<KeptImage> keptPostgresImage(const Cluster& db, const Observed& ob
         return stepToPostgres(db, observed, dataImage, image);
     };
     const auto& spec = db.spec;
-    const auto& known = db.remembered.database;
-    const bool hasData = known.timeline > 0 || known.majorVersion > 0;
+    const bool hasData = db.status()->timeline > 0 || db.status()->majorVersion > 0;
 
     // The major version of a backup, of another region or of an unannotated PVC is known only after
     // a member has tried to use that data.
     const auto view = observeSet(databaseSet(db), observed);
-    int64_t needed = majorOfRefusedData(view);
+    int64_t needed = startRefusalsOf(view).major;
     needed = needed > 0 ? needed : majorOfPrimaryRegion(db, observed);
     if (const auto* earlier = earlierDefaultOf(spec, needed)) {
         return KeptImage{.image = *earlier, .step = ""};

@@ -23,7 +23,7 @@ TierState externalState(const ScalableApp& app, const Observed&) {
     out.serving = true;
     out.settled = true;
     out.progress = "bound to the Secret " + secret + ", whose login is not checked";
-    out.summary = {{"secretName", secret}};
+    out.summary.externalDatabase.edit().secretName = secret;
     return out;
 }
 

@@ -4,7 +4,7 @@
 #include <cmath>
 #include <vector>
 
-#include "plan/database/origin.h"
+#include "plan/database/refusals.h"
 #include "plan/database/sets.h"
 #include "plan/stateful/volumes.h"
 
@@ -32,8 +32,8 @@ MemberSet withRoomToGrow(const Cluster& db, MemberSet set, const SetView& view,
         size * static_cast<double>(database.growAtPercent) / 100) {
         size = std::ceil(size * kStep);
     }
-    set.storageGiB =
-        std::min(std::max(static_cast<int64_t>(size), restoreNeedsGiB(view)), *database.maxSizeGiB);
+    set.storageGiB = std::min(std::max(static_cast<int64_t>(size), startRefusalsOf(view).neededGiB),
+                              *database.maxSizeGiB);
     return set;
 }
 

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <chrono>
+#include <format>
 
+#include "base/text.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
 #include "plan/common/lost_status.h"
@@ -14,13 +16,11 @@
 namespace plan {
 namespace {
 
+using api::ImportStep;
 using api::ScalableApp;
-using base::Json;
 
-constexpr const char* kDone = "Done";
-constexpr const char* kCheckingImport = "Checking";
 constexpr const char* kImportIdAnnotation = "scalableapp.dev/import-id";
-constexpr size_t kLongestWord = 64;
+constexpr size_t kLongestRequest = 64;
 constexpr size_t kLongestImportMessage = 400;
 // The deadline of a cutover whose agent never answers. A working agent gives up much earlier, and
 // reopens the source.
@@ -33,92 +33,93 @@ const contract::ImportTag* tagOf(const DatabaseCluster& cluster) {
     return primary != nullptr && primary->tags.import ? &*primary->tags.import : nullptr;
 }
 
-bool isOfImport(const Operation& operation) {
-    return operation.kind == kCutover || operation.kind == kCancelImport;
-}
-
 std::string cutoverRequestOn(const SetView& view) {
     return view.statefulSet == nullptr
                ? ""
-               : annotationOf(*view.statefulSet, kImportRequest).substr(0, kLongestWord);
+               : annotationOf(*view.statefulSet, kImportRequest).substr(0, kLongestRequest);
 }
 
 Operation resume(const Cluster& db, const Operation& operation, const contract::ImportTag* tag) {
     if (!db.spec.import) {
-        return operation.at(kFailed, "`database.import` was removed");
+        return operation.at(OperationStep::Failed, "`database.import` was removed");
     }
     if (tag == nullptr || tag->request != operation.parameter("request")) {
         return operation;
     }
     if (auto refusal = lineOf(tag->refusal, kLongestImportMessage); !refusal.empty()) {
-        return operation.at(kFailed, refusal);
+        return operation.at(OperationStep::Failed, refusal);
     }
-    if (operation.kind == kCutover && tag->sourceLost) {
-        return operation.at(kSucceeded,
+    if (operation.kind == OperationKind::Cutover && tag->sourceLost) {
+        return operation.at(OperationStep::Succeeded,
                             "this database has the writes that had arrived; the source could not "
                             "be closed, so keep it from coming back");
     }
-    return operation.at(kSucceeded, operation.kind == kCutover
-                                        ? "this database has every write, and the source is closed"
-                                        : "the copy and the source's replication slot are removed");
+    return operation.at(OperationStep::Succeeded,
+                        operation.kind == OperationKind::Cutover
+                            ? "this database has every write, and the source is closed"
+                            : "the copy and the source's replication slot are removed");
 }
 
-Json statusOf(const contract::ImportTag& tag) {
-    Json out = Json::object();
-    for (const auto& [field, value] :
-         {std::pair{"step", tag.step}, {"slot", tag.slot}, {"request", tag.request}}) {
-        if (!value.empty()) {
-            out[field] = lineOf(value, kLongestWord);
-        }
-    }
-    for (const auto& [field, value] : {std::pair{"tables", tag.tables},
-                                       {"copiedTables", tag.copiedTables},
-                                       {"lagMiB", tag.lagMiB},
-                                       {"copies", tag.copies}}) {
-        if (value) {
-            out[field] = std::max<int64_t>(*value, 0);
-        }
-    }
-    return out;
+api::ImportStatus statusOf(const contract::ImportTag& tag) {
+    return {.step = api::parseWord<ImportStep>(tag.step),
+            .tables = tag.tables,
+            .copiedTables = tag.copiedTables,
+            .lagMiB = tag.lagMiB,
+            .copies = tag.copies,
+            .slot = base::oneLine(tag.slot),
+            .request = base::oneLine(tag.request)};
 }
 
-std::string progressOf(const ScalableApp& app, const Json& status) {
-    auto number = [&](const char* field) {
-        return std::to_string(base::intAt(status, field).value_or(0));
+// Returns the reason and the message of the condition DatabaseImported.
+std::pair<std::string, std::string> progressOf(const ScalableApp& app,
+                                               const api::ImportStatus& status) {
+    const auto number = [](std::optional<int64_t> value) {
+        return std::max<int64_t>(value.value_or(0), 0);
     };
-    const auto step = base::textAt(status, "/step");
-    if (step == "Copying") {
-        return number("/copiedTables") + " of " + number("/tables") + " tables are copied";
+    switch (status.step.value_or(ImportStep::CuttingOver)) {
+        case ImportStep::Checking:
+            return {"CheckingSource", "checking the source"};
+        case ImportStep::Copying:
+            return {"Copying", std::format("{} of {} tables are copied",
+                                           number(status.copiedTables), number(status.tables))};
+        case ImportStep::Following:
+            return {"Following",
+                    std::format("{} MiB behind the source; to switch: kubectl scalableapp import "
+                                "cutover {} -n {}",
+                                status.lagMiB > 0 ? std::format("at least {}", *status.lagMiB)
+                                                  : "less than 1",
+                                app.name, app.namespace_)};
+        case ImportStep::Cancelled:
+            return {
+                "Cancelled",
+                "the application still uses the source: replace `database.import` with `external`"};
+        case ImportStep::Done:
+            return {"Imported",
+                    "the application uses this database, and `database.import` can be removed"};
+        case ImportStep::CuttingOver:
+            break;
     }
-    if (step == "Following") {
-        const auto lag = number("/lagMiB");
-        return (lag == "0" ? "less than 1" : "at least " + lag) +
-               " MiB behind the source; to switch: kubectl scalableapp import cutover " + app.name +
-               " -n " + app.namespace_;
-    }
-    if (step == "Cancelled") {
-        return "the application still uses the source: replace `database.import` with `external`";
-    }
-    if (step == kDone) {
-        return "the application uses this database, and `database.import` can be removed";
-    }
-    return step == kCheckingImport ? "checking the source" : "the source accepts no connections";
+    return {"CuttingOver", "the source accepts no connections"};
 }
 
 }  // namespace
 
-bool usesImportSource(const ScalableApp& app) {
-    return app.database->import && app.remembered.cluster(0).database.importStep != kDone;
+bool isOfImport(const Operation& operation) {
+    return operation.kind == OperationKind::Cutover ||
+           operation.kind == OperationKind::CancelImport;
 }
 
-void recoverImport(const ScalableApp& app, const Observed& observed, api::RememberedDatabase& out) {
+bool usesImportSource(const ScalableApp& app) {
+    return app.database->import && app.status.database->import->step != ImportStep::Done;
+}
+
+void recoverImport(const ScalableApp& app, const Observed& observed, api::AppStatus& out) {
     if (!app.database->import || !hasLostStatus(app, observed)) {
         return;
     }
     const auto secret = boundDatabaseSecret(observed);
     if (secret == databaseBindingName(app) || secret == poolerName(app)) {
-        out.importStep = kDone;
-        out.import = {{"step", kDone}};
+        out.database.edit().import = api::ImportStatus{.step = ImportStep::Done};
     }
 }
 
@@ -157,36 +158,33 @@ std::optional<Progress> importOperation(const Cluster& db, const SetView& view,
         return advance(recorded, resume(db, *recorded, tagOf(cluster)), now);
     }
     const auto request = cutoverRequestOn(view);
-    const auto kind = request.substr(0, request.find(' '));
+    const auto requested =
+        begun({.kind = api::parseWord<OperationKind>(request.substr(0, request.find(' '))),
+               .set = db.name(),
+               .step = api::word(OperationStep::Requested),
+               .message = "waiting for the primary's answer",
+               .parameters = {{"request", request}}},
+              now, kCutoverTimeout);
     if (!db.spec.import || db.app.management == api::Management::Observe ||
-        (kind != kCutover && kind != kCancelImport) ||
-        (recorded && recorded->parameter("request") == request)) {
+        !isOfImport(requested) || (recorded && recorded->parameter("request") == request)) {
         return std::nullopt;
     }
-    const auto second = std::chrono::floor<std::chrono::seconds>(now);  // the status stores seconds
-    const Operation requested{.kind = kind,
-                              .set = db.name(),
-                              .step = "Requested",
-                              .message = "waiting for the primary's answer",
-                              .startedAt = second,
-                              .deadline = second + kCutoverTimeout,
-                              .parameters = {{"request", request}}};
+    const bool cutsOver = requested.kind == OperationKind::Cutover;
     // The automatic restart for safety fixes waits for the end of an import, so the user has to
     // restart outdated members before the cutover.
-    if (kind == kCutover && view.statefulSet != nullptr &&
-        templatePredates(*view.statefulSet, "0.9")) {
+    if (cutsOver && view.statefulSet != nullptr && templatePredates(*view.statefulSet, "0.9")) {
         const auto refusal = "members of 0.8 can switch row-level security off: first run " +
                              restartAdvice(db.app, kDatabaseTier);
-        return advance(recorded, requested.at(kFailed, refusal), now);
+        return advance(recorded, requested.at(OperationStep::Failed, refusal), now);
     }
     // A cutover that conflicts with other work is refused instead of queued, because the user chose
     // this moment for the downtime.
-    const auto busy = kind == kCutover ? busyWith(db, observed, Work::Cutover) : std::nullopt;
-    return advance(
-        recorded,
-        busy ? requested.at(kFailed, busy->what + " is running: try again when it has ended")
-             : requested,
-        now);
+    const auto busy = cutsOver ? busyWith(db, observed, Work::Cutover) : std::nullopt;
+    return advance(recorded,
+                   busy ? requested.at(OperationStep::Failed,
+                                       busy->what + " is running: try again when it has ended")
+                        : requested,
+                   now);
 }
 
 void removeAnsweredRequest(const Cluster& db, const SetView& view, TierIntents& out) {
@@ -205,23 +203,15 @@ void reportImport(const Cluster& db, const DatabaseCluster& cluster, TierState& 
         return;
     }
     const auto* tag = tagOf(cluster);
-    const auto& before = db.remembered.database.import;
-    const Json status = tag != nullptr      ? statusOf(*tag)
-                        : !before.is_null() ? before
-                                            : Json{{"step", kCheckingImport}};
-    out.summary["import"] = status;
-    const auto step = base::textAt(status, "/step");
-    const bool done = step == kDone;
-    const bool checks = step == kCheckingImport;
-    ExtraCondition condition{.type = kImportCondition,
-                             .value = done,
-                             .reason = done                  ? "Imported"
-                                       : step == "Copying"   ? "Copying"
-                                       : step == "Following" ? "Following"
-                                       : step == "Cancelled" ? "Cancelled"
-                                       : checks              ? "CheckingSource"
-                                                             : "CuttingOver",
-                             .message = progressOf(db.app, status)};
+    const auto& before = db.status()->import;
+    const auto status = tag != nullptr ? statusOf(*tag)
+                        : before       ? *before
+                                       : api::ImportStatus{.step = ImportStep::Checking};
+    out.summary.database.edit().import = status;
+    const bool done = status.step == ImportStep::Done;
+    const auto [reason, message] = progressOf(db.app, status);
+    ExtraCondition condition{
+        .type = kImportCondition, .value = done, .reason = reason, .message = message};
     if (tag != nullptr && !tag->estimate.empty()) {
         condition.message += "; " + lineOf(tag->estimate, kLongestImportMessage);
     }
@@ -230,7 +220,7 @@ void reportImport(const Cluster& db, const DatabaseCluster& cluster, TierState& 
         condition.reason = "ImportBlocked";
         condition.message = why;
         if (!out.cause) {
-            out.cause = Cause{.reason = "ImportBlocked", .subject = "", .detail = why, .since = ""};
+            out.cause = Cause{.reason = "ImportBlocked", .detail = why};
         }
     }
     out.conditions.push_back(std::move(condition));

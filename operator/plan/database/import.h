@@ -14,18 +14,18 @@ namespace plan {
 
 inline constexpr const char* kImportCondition = "DatabaseImported";
 
-// The StatefulSet annotation with which the plugin requests an operation. Its value is kCutover or
-// kCancelImport, a space and the current time.
+// The StatefulSet annotation with which the plugin requests an operation. Its value is the kind,
+// `Cutover` or `CancelImport`, a space and the current time.
 inline constexpr const char* kImportRequest = "scalableapp.dev/import-request";
-inline constexpr const char* kCutover = "Cutover";
-inline constexpr const char* kCancelImport = "CancelImport";
+
+// Whether the operation is a cutover or a cancellation.
+bool isOfImport(const Operation& operation);
 
 bool usesImportSource(const api::ScalableApp& app);
 
 // Recovers the import's step after a lost status. Pods that are bound to this database show that
 // the cutover is done.
-void recoverImport(const api::ScalableApp& app, const Observed& observed,
-                   api::RememberedDatabase& out);
+void recoverImport(const api::ScalableApp& app, const Observed& observed, api::AppStatus& out);
 
 // Returns the import's settings for the primary's agent, or nothing if there is no import.
 std::optional<contract::Import> importSettings(const Cluster& db, const Observed& observed);

@@ -2,12 +2,11 @@
 // the primary's Service is "shop-pg-rw", and cluster 2 of a sharded database is "shop-pg-s2".
 #pragma once
 
-#include <algorithm>
-#include <cctype>
 #include <string>
 #include <string_view>
 
 #include "api/scalable_app.h"
+#include "base/text.h"
 
 namespace plan {
 
@@ -91,10 +90,7 @@ inline std::string databaseBindingName(const api::ScalableApp& app) {
 
 // Returns the name of a variable, such as "DATABASE_BILLING_URL" for "billing" and "URL".
 inline std::string variableOf(const std::string& name, const std::string& part) {
-    std::string upper = name;
-    std::ranges::transform(upper, upper.begin(),
-                           [](unsigned char c) { return static_cast<char>(std::toupper(c)); });
-    return "DATABASE_" + upper + "_" + part;
+    return "DATABASE_" + base::upperCase(name) + "_" + part;
 }
 
 // Returns the name of the pooler's Deployment, Service and Secret.

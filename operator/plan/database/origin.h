@@ -11,14 +11,6 @@
 
 namespace plan {
 
-// Returns the volume size that a member needs after its restore did not fit, or 0 if none has
-// failed so.
-int64_t restoreNeedsGiB(const SetView& view);
-
-// Returns the major version of the PVC or backup that a member has refused because its image has
-// another one. Returns 0 if no member has, or if any member is ready.
-int64_t majorOfRefusedData(const SetView& view);
-
 // Whether a restore is only being inspected: its application has no web pods, workers or jobs yet.
 bool awaitsSwap(const Cluster& db);
 

@@ -7,7 +7,7 @@
 #include <set>
 
 #include "api/database_parameters.h"
-#include "base/lower_case.h"
+#include "base/text.h"
 
 namespace plan {
 namespace {
@@ -137,7 +137,6 @@ Cause invalidParameter(const api::NameValue& parameter, const std::string& remed
     return {.reason = "InvalidParameter",
             .subject = parameter.name,
             .detail = "`database.parameters` has \"" + parameter.value + "\": " + remedy,
-            .since = "",
             .needsHelp = true};
 }
 

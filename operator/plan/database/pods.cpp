@@ -311,7 +311,7 @@ bool isRestoredBy(const Json& statefulSet) {
 
 bool hasRun(const Cluster& db, const SetView& view) {
     return view.statefulSet != nullptr &&
-           (db.remembered.database.timeline > 0 || anyPredates(view.claims, db.app) ||
+           (db.status()->timeline > 0 || anyPredates(view.claims, db.app) ||
             base::intAt(*view.statefulSet, "/status/readyReplicas") > 0);
 }
 
@@ -438,7 +438,7 @@ base::Result<Json> databasePod(const Cluster& db, const std::string& image,
     // Also without backups, because adding them restarts no member.
     setBackupProcesses(backupProcessesOfMembers(db), kPostgresContainer, pod);
     mountSecrets(secretMounts(db), pod);
-    signInInitContainer(pod);
+    moveRestoreCaToInitContainer(pod);
     followServiceAccount(db.app, pod);
     adaptUserIds(db.app, pod, observeSet(databaseSet(db), observed));
     return withUsersOverrides(db, pod);

@@ -30,7 +30,7 @@ void reportPreparation(const Cluster& db, const DatabaseCluster& cluster, base::
     for (const auto& member : cluster.members) {
         if (const auto text = preparationOf(member) + switchoverRefusalOf(member); !text.empty()) {
             reportObserved(db.app,
-                           {.kind = "Preparation",
+                           {.kind = OperationKind::Preparation,
                             .set = db.name(),
                             .step = member.tags.preparing,
                             .message = text},

@@ -20,7 +20,7 @@ bool isCutOffFromAll(const DatabaseMember& primary, const DatabaseCluster& clust
     return isSilentMember(observed, primary.name) &&
            std::ranges::none_of(cluster.members, &DatabaseMember::streams) &&
            std::ranges::any_of(cluster.members, [&](const DatabaseMember& member) {
-               return std::ranges::count(member.tags.unreachable, primary.name) > 0;
+               return std::ranges::contains(member.tags.unreachable, primary.name);
            });
 }
 
@@ -50,9 +50,8 @@ std::string adviceForFault(const Cluster& db, const DatabaseCluster& cluster,
     const std::string why = limited ? "another primary stepped down less than 10 minutes ago"
                                     : "no standby is known to have every commit";
     if (limited && fault.reason != kPrimaryIsolated) {
-        return why + "; to change the primary now: `kubectl scalableapp switchover " + db.app.name +
-               " -n " + db.app.namespace_ +
-               (db.number == 0 ? "" : " --cluster " + std::to_string(db.number)) + "`";
+        return why + "; to change the primary now: `kubectl scalableapp switchover " +
+               pluginArguments(db) + "`";
     }
     const std::string kubectl = "`kubectl -n " + db.app.namespace_;
     const std::string restart =
@@ -90,8 +89,7 @@ std::optional<Cause> primaryFault(const Cluster& db, const DatabaseCluster& clus
     }
     return Cause{.reason = fault.reason,
                  .subject = primary->name,
-                 .detail = symptom + "; " + adviceForFault(db, cluster, primary->name, fault),
-                 .since = ""};
+                 .detail = symptom + "; " + adviceForFault(db, cluster, primary->name, fault)};
 }
 
 bool cannotHandOver(const DatabaseCluster& cluster) {

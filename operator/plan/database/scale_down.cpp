@@ -44,8 +44,10 @@ std::optional<ArchiveWait> archiveWaitOf(const Cluster& db, const SetView& view,
     if (!mayRejoin) {
         return std::nullopt;
     }
-    return ArchiveWait{.member = name,
-                       .deadline = (recorded ? recorded->startedAt : now) + kLongestRejoin};
+    return ArchiveWait{
+        .member = name,
+        .deadline =
+            (recorded ? recorded->startedAt.value_or(base::WallTime()) : now) + kLongestRejoin};
 }
 
 }  // namespace
@@ -64,10 +66,10 @@ void reportScaleDown(const Cluster& db, const SetView& view, const DatabaseClust
     if (!wait) {
         return;
     }
-    ObservedWork work{.kind = "ScaleDown",
-                      .set = wait->member,
-                      .step = "Archiving",
-                      .message = wait->member + " stays until it has archived its WAL"};
+    Operation work{.kind = OperationKind::ScaleDown,
+                   .set = wait->member,
+                   .step = "Archiving",
+                   .message = wait->member + " stays until it has archived its WAL"};
     if (wait->deadline) {
         work.step = "Rejoining";
         work.message = wait->member +

@@ -10,7 +10,7 @@ namespace plan {
 // change over only after a pooler pod has been ready.
 inline bool poolerIsBound(const api::ScalableApp& app) {
     return app.database && app.database->pooler &&
-           app.remembered.poolerBound.value_or(app.remembered.cluster(0).database.timeline == 0);
+           app.status.pooler->bound.value_or(app.status.database->timeline == 0);
 }
 
 // Returns the name of the Secret that the application's pods connect with.

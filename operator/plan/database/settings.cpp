@@ -4,6 +4,7 @@
 #include <sstream>
 
 #include "base/quantity.h"
+#include "base/text.h"
 #include "plan/database/declared.h"
 #include "plan/database/feature.h"
 #include "plan/database/for_backups.h"
@@ -20,7 +21,7 @@ namespace {
 
 using base::Json;
 
-constexpr const char* kDuties = "scalableapp";
+constexpr const char* kBundleSettingsKey = "scalableapp";
 // The key that is written once, with a new database's first settings. A database without it keeps
 // the untuned defaults, because the tuned ones need a restart.
 constexpr const char* kCreated = "scalableapp_created";
@@ -64,19 +65,15 @@ void preload(const api::Database& database, const Json& present, Json& parameter
         names.push_back(name);
     }
     for (const auto& name : preloadedExtensions(database.objects)) {
-        if (std::ranges::find(names, name) == names.end()) {
+        if (!std::ranges::contains(names, name)) {
             names.insert(name == "citus" ? names.begin() : names.end(),
                          name);  // citus has to be the first library
         }
     }
-    std::string list;
-    for (const auto& name : names) {
-        list += (list.empty() ? "" : ",") + name;
-    }
-    if (!list.empty()) {
+    if (const auto list = base::join(names, ","); !list.empty()) {
         parameters["shared_preload_libraries"] = list;
     }
-    if (std::ranges::find(names, "pg_cron") != names.end()) {
+    if (std::ranges::contains(names, "pg_cron")) {
         parameters["cron.database_name"] = "app";
         parameters["cron.use_background_workers"] = "on";  // pg_cron has no password to log in with
     }
@@ -84,7 +81,8 @@ void preload(const api::Database& database, const Json& present, Json& parameter
 
 SettingsInput inputOf(const Cluster& db, const Observed* observed, const Json& present,
                       bool hasTls) {
-    const auto before = base::parseJson(base::viewAt(present, std::string("/") + kDuties));
+    const auto before =
+        base::parseJson(base::viewAt(present, std::string("/") + kBundleSettingsKey));
     return {.db = db,
             .observed = observed,
             .present = present,
@@ -130,7 +128,7 @@ Json settingsOf(const SettingsInput& given, contract::Member member) {
         out.member.holdJobs = true;
     }
     out.member.protocol = contract::kProtocol;
-    out.patroni[kDuties] = base::dumpJson(contract::toJson(out.member));
+    out.patroni[kBundleSettingsKey] = base::dumpJson(contract::toJson(out.member));
     return std::move(out.patroni);
 }
 

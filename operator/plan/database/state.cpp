@@ -1,6 +1,7 @@
 #include "plan/database/state.h"
 
 #include <algorithm>
+#include <format>
 
 #include "api/condition.h"
 #include "api/labels.h"
@@ -41,7 +42,6 @@ using namespace std::chrono_literals;
 
 constexpr auto kPollSoon = 1s;
 constexpr const char* kCopyingState = "creating replica";  // in Patroni's words
-constexpr size_t kLongestState = 64;                       // that the definition takes
 
 struct Database {
     Workload workload;
@@ -241,57 +241,50 @@ ExtraCondition replication(const Cluster& db, const Database& database) {
     return out;
 }
 
-Json memberStatus(const Database& database, const DatabaseMember& member) {
-    Json out{
-        {"name", member.name},
-        {"role", member.role == "leader" ? (database.cluster.follows ? "StandbyLeader" : "Primary")
-                 : member.role == "sync_standby" && database.commitsWait ? "SynchronousStandby"
-                                                                         : "Standby"},
-        {"state", base::cutUtf8(member.state, kLongestState)}};
-    if (auto zone = zoneOf(podNamed(database, member.name)); !zone.empty()) {
-        out["zone"] = zone;
-    }
+api::MemberStatus memberStatus(const Database& database, const DatabaseMember& member) {
+    using enum api::MemberRole;
+    api::MemberStatus out{
+        .name = member.name,
+        .role = member.role == "leader" ? (database.cluster.follows ? StandbyLeader : Primary)
+                : member.role == "sync_standby" && database.commitsWait ? SynchronousStandby
+                                                                        : Standby,
+        .state = member.state,
+        .zone = zoneOf(podNamed(database, member.name)),
+        .bundleVersion = base::oneLine(member.tags.bundle)};
     if (&member == database.cluster.primary()) {
-        out["login"] = member.tags.login.empty() ? "NotChecked"
-                                                 : base::cutUtf8(member.tags.login, kLongestState);
-    }
-    if (auto bundle = lineOf(member.tags.bundle, kLongestState); !bundle.empty()) {
-        out["bundleVersion"] = bundle;
+        out.login = member.tags.login.empty() ? "NotChecked" : member.tags.login;
     }
     if (member.timeline > 0) {
-        out["timeline"] = member.timeline;
+        out.timeline = member.timeline;
     }
     if (member.lagBytes >= 0) {
-        out["lagMiB"] = coarseLagMiB(member.lagBytes);
+        out.lagMiB = coarseLagMiB(member.lagBytes);
     }
     if (const auto& wal = member.tags.divergedWal) {
-        out["divergedWal"] = {
-            {"path", wal->path}, {"bytes", wal->bytes}, {"keptBytes", wal->keptBytes}};
-        if (wal->commits >= 0) {
-            out["divergedWal"]["commits"] = wal->commits;
-        }
+        out.divergedWal = api::DivergedWal{
+            .path = wal->path,
+            .bytes = wal->bytes,
+            .keptBytes = wal->keptBytes,
+            .commits = wal->commits >= 0 ? std::optional(wal->commits) : std::nullopt};
     }
     return out;
 }
 
-Json summaryOf(const Database& database) {
-    Json out{{"replicas", countAt(database.workload.deployment, "/status/replicas")},
-             {"ready", database.ready},
-             {"summary", std::to_string(database.ready) + "/" + std::to_string(database.members)}};
+api::DatabaseStatus summaryOf(const Database& database) {
+    api::DatabaseStatus out{.replicas = countAt(database.workload.deployment, "/status/replicas"),
+                            .ready = database.ready,
+                            .summary = std::format("{}/{}", database.ready, database.members)};
     if (const auto* primary = database.cluster.primary()) {
-        out["primary"] = primary->name;
-        out["lagMiB"] = database.lagMiB;
-        auto zone = zoneOf(podNamed(database, primary->name));
-        if (!zone.empty()) {
-            out["primaryZone"] = zone;
-        }
+        out.primary = primary->name;
+        out.lagMiB = database.lagMiB;
+        out.primaryZone = zoneOf(podNamed(database, primary->name));
     }
     if (const auto* standby = synchronousStandby(database)) {
-        out["synchronousStandby"] = standby->name;
+        out.synchronousStandby = standby->name;
     }
     for (const auto& member : database.cluster.members) {
         if (podNamed(database, member.name) != nullptr) {
-            out["members"].push_back(memberStatus(database, member));
+            out.members.push_back(memberStatus(database, member));
         }
     }
     return out;
@@ -300,12 +293,10 @@ Json summaryOf(const Database& database) {
 // Each promotion begins a timeline, also that of a primary that stepped down and leads again. The
 // status keeps the last timeline while nobody leads, so that the next one is seen to be new.
 void followTimeline(const Cluster& db, const Database& database, TierState& out) {
-    int64_t before = db.remembered.database.timeline;
+    int64_t before = db.status()->timeline;
     const auto* primary = database.cluster.primary();
     int64_t now = primary != nullptr && primary->timeline > 0 ? primary->timeline : before;
-    if (now > 0) {
-        out.summary["timeline"] = now;
-    }
+    out.summary.database.edit().timeline = now;
     if (before > 0 && now > before && !database.cluster.follows) {
         out.events.push_back({.reason = "PrimaryPromoted",
                               .action = "Observe",
@@ -318,15 +309,15 @@ void followTimeline(const Cluster& db, const Database& database, TierState& out)
 
 // After most failovers the saved WAL holds only a checkpoint, which is no reason for a warning.
 void reportDivergedWal(const Cluster& db, const Database& database, TierState& out) {
-    const auto& before = db.remembered.database.divergedWal;
+    const auto& before = db.status()->members;
     for (const auto& member : database.cluster.members) {
         const auto& wal = member.tags.divergedWal;
         if (!wal || (wal->commits == 0 && wal->keptBytes == wal->bytes)) {
             continue;
         }
         // A member that was not listed may only have restarted.
-        const auto listed = before.find(member.name);
-        if (listed != before.end() && listed->second != wal->path) {
+        const auto listed = std::ranges::find(before, member.name, &api::MemberStatus::name);
+        if (listed != before.end() && listed->divergedWal->path != wal->path) {
             out.events.push_back(
                 {.warning = true,
                  .reason = "DivergedWalSaved",
@@ -344,16 +335,15 @@ void reportTls(const Cluster& db, const Database& database, TierState& out) {
         return;
     }
     const auto& tag = primary->tags.tls;
-    const std::string mode = tag.empty()                       ? "Off"
-                             : requiresTls(*database.settings) ? "Required"
-                                                               : "Optional";
-    out.summary["tls"] = mode;
+    using enum api::TlsInForce;
+    const auto mode = tag.empty() ? Off : requiresTls(*database.settings) ? Required : Optional;
+    out.summary.database.edit().tls = mode;
     const auto& tls = db.spec.tls;
     if (!tls) {
         return;
     }
     const bool invalid = tag == "InvalidCertificate";
-    if (out.doing.empty() && (invalid || mode != (tls->required ? "Required" : "Optional"))) {
+    if (out.doing.empty() && (invalid || mode != (tls->required ? Required : Optional))) {
         out.doing = "ChangingTls";
     }
     if (invalid && !out.cause) {
@@ -374,12 +364,6 @@ Progress operationOf(const Cluster& db, const SetView& view, const DatabaseClust
     }
     auto import = importOperation(db, view, cluster, observed);
     return import ? *import : switchoverOf(db, view, cluster, observed).progress;
-}
-
-const char* nameOf(Durability durability) {
-    return durability == Durability::Synchronous         ? "Synchronous"
-           : durability == Durability::PreferSynchronous ? "PreferSynchronous"
-                                                         : "Asynchronous";
 }
 
 }  // namespace
@@ -406,9 +390,9 @@ TierState databaseState(const Cluster& db, const Observed& observed) {
         out.doing = out.doing.empty() ? "ChangingParameters" : out.doing;
     }
     explainPin(db, view, out);
-    out.summary = summaryOf(database);
+    auto& status = out.summary.database.edit() = summaryOf(database);
     if ((db.spec.keepsImage || db.spec.hasEarlierImage) && db.number == 0) {
-        out.summary["keptImage"] = db.spec.image;
+        status.keptImage = db.spec.image;
     }
     reportDeclared(db, database.cluster, out);
     reportOrigin(db, view, database.cluster, database.settings, observed.now, out);
@@ -443,13 +427,13 @@ TierState databaseState(const Cluster& db, const Observed& observed) {
     }
     if (out.serving && !takesWrites(db, database)) {
         out.serving = false;
-        out.summary["writesWithoutStandby"] = true;
+        status.writesWithoutStandby = true;
     }
-    out.sets.push_back(setStatus(set, view, base::textAt(out.summary, "/primary")));
+    out.sets.push_back(setStatus(set, view, status.primary));
     followTimeline(db, database, out);
     reportDivergedWal(db, database, out);
     if (!db.spec.durability) {
-        out.effective["durability"] = nameOf(durabilityOf(db.spec));
+        out.summary.effective.edit().database.edit().durability = durabilityOf(db.spec);
     }
     if (db.spec.replicas == 0) {
         out.singlePoints = {{kDatabaseTier, "the only pod",
@@ -460,7 +444,7 @@ TierState databaseState(const Cluster& db, const Observed& observed) {
         out.singlePoints =
             sharedPlaces(kDatabaseTier, readyPodsOf(childrenOf(observed, db.tier())));
     }
-    if (!db.spec.backup) {
+    if (!db.spec.backup && db.number == 0) {
         out.singlePoints.push_back({kDatabaseTier, "no backup",
                                     "a dropped table or the loss of all volumes cannot be undone; "
                                     "add `database.backup`"});
@@ -476,7 +460,8 @@ TierState databaseState(const Cluster& db, const Observed& observed) {
         reportPreparation(db, database.cluster, observed.now, out);
     }
     // Also a cutover that begins with this plan, which busyWith() cannot know yet.
-    out.preparing = out.preparing || (progress.running() && progress.operation->kind == kCutover) ||
+    out.preparing = out.preparing ||
+                    (progress.running() && progress.operation->kind == OperationKind::Cutover) ||
                     (db.app.migration && busyWith(db, observed, Work::Migration));
     if (!out.settled || progress.running() || changesRegions(db.app)) {
         out.pollEvery = kPollSoon;
@@ -485,12 +470,12 @@ TierState databaseState(const Cluster& db, const Observed& observed) {
 }
 
 std::optional<Hop> databaseHop(const HopEvidence& seen) {
-    if (base::at(seen.app, "/status/database") == nullptr) {
+    if (!seen.status.database) {
         return std::nullopt;
     }
-    auto primary = base::textAt(seen.app, "/status/database/primary");
+    const auto& primary = seen.status.database->primary;
     return Hop{.name = kDatabaseTier,
-               .detail = base::textAt(seen.app, "/status/database/summary") + " ready, " +
+               .detail = seen.status.database->summary + " ready, " +
                          (primary.empty() ? "no primary" : "primary " + primary),
                .works = !primary.empty()};
 }

@@ -16,9 +16,6 @@ namespace {
 
 using base::Json;
 
-constexpr const char* kSwitchover = "Switchover";
-constexpr const char* kPreparing = "Preparing";
-constexpr const char* kSwitching = "Switching";
 constexpr const char* kAny = "any";
 constexpr std::chrono::seconds kSwitchoverTimeout{120};
 // The operator's limit for the preparation. The member's own timeout is a little shorter.
@@ -50,30 +47,33 @@ Operation prepare(const Operation& operation, const DatabaseCluster& cluster) {
     const auto to = operation.parameter("to");
     const auto* candidate = cluster.find(to);
     if (to != kAny && (candidate == nullptr || !candidate->streams())) {
-        return operation.at(kFailed, to + " is not a streaming standby of " + from);
+        return operation.at(OperationStep::Failed, to + " is not a streaming standby of " + from);
     }
     if (cannotHandOver(cluster)) {
-        return operation.at(kFailed, from +
-                                         " cannot shut down cleanly, so a switchover could lose "
-                                         "commits; the condition Ready has the commands to use");
+        return operation.at(OperationStep::Failed,
+                            from +
+                                " cannot shut down cleanly, so a switchover could lose "
+                                "commits; the condition Ready has the commands to use");
     }
     if (candidate != nullptr && candidate->tags.replayStalled) {
-        return operation.at(kFailed, to + " has stopped replaying WAL");
+        return operation.at(OperationStep::Failed, to + " has stopped replaying WAL");
     }
     if (candidate != nullptr && !candidate->isSynchronous()) {
-        return operation.at(kPreparing, "waiting for " + to + " to become synchronous");
+        return operation.at(OperationStep::Preparing,
+                            "waiting for " + to + " to become synchronous");
     }
-    return operation.at(kSwitching, takeoverMessage(operation));
+    return operation.at(OperationStep::Switching, takeoverMessage(operation));
 }
 
 // The deadline starts again with each wait, because the primary's preparation grows with the data.
 Operation followPreparation(const Operation& operation, const DatabaseMember& primary,
                             base::WallTime now) {
     if (auto refusal = switchoverRefusalOf(primary); !refusal.empty()) {
-        return operation.at(kFailed, std::move(refusal));
+        return operation.at(OperationStep::Failed, std::move(refusal));
     }
     const auto awaited = preparationOf(primary);
-    auto out = operation.at(kSwitching, awaited.empty() ? takeoverMessage(operation) : awaited);
+    auto out = operation.at(OperationStep::Switching,
+                            awaited.empty() ? takeoverMessage(operation) : awaited);
     if (out.message != operation.message) {
         out.deadline = std::chrono::floor<std::chrono::seconds>(now) +
                        (awaited.empty() ? kSwitchoverTimeout : kPreparationTimeout);
@@ -91,15 +91,17 @@ Operation resume(const Operation& operation, const SetView& view, const Database
     }
     if (primary->name != from) {
         return to == kAny || to == primary->name
-                   ? operation.at(kSucceeded, primary->name + " took over from " + from)
-                   : operation.at(kFailed, primary->name + " took over instead of " + to);
+                   ? operation.at(OperationStep::Succeeded,
+                                  primary->name + " took over from " + from)
+                   : operation.at(OperationStep::Failed,
+                                  primary->name + " took over instead of " + to);
     }
     if (requestOn(view, from) != to) {
-        return operation.at(kFailed,
+        return operation.at(OperationStep::Failed,
                             "the request was withdrawn, and " + from + " is still primary");
     }
-    return operation.step == kPreparing ? prepare(operation, cluster)
-                                        : followPreparation(operation, *primary, now);
+    return operation.isAt(OperationStep::Preparing) ? prepare(operation, cluster)
+                                                    : followPreparation(operation, *primary, now);
 }
 
 std::optional<Operation> nextOf(const Cluster& db, const std::optional<Operation>& recorded,
@@ -113,15 +115,10 @@ std::optional<Operation> nextOf(const Cluster& db, const std::optional<Operation
     if (to.empty() || db.app.management == api::Management::Observe) {
         return recorded;
     }
-    const auto second = std::chrono::floor<std::chrono::seconds>(now);  // the status stores seconds
-    return prepare({.kind = kSwitchover,
-                    .set = db.name(),
-                    .step = kPreparing,
-                    .message = "",
-                    .startedAt = second,
-                    .deadline = second + kSwitchoverTimeout,
-                    .parameters = {{"from", primary->name}, {"to", to}}},
-                   cluster);
+    const Operation requested{.kind = OperationKind::Switchover,
+                              .set = db.name(),
+                              .parameters = {{"from", primary->name}, {"to", to}}};
+    return prepare(begun(requested, now, kSwitchoverTimeout), cluster);
 }
 
 void act(const Cluster& db, const Operation& operation, const DatabaseCluster& cluster,
@@ -133,12 +130,11 @@ void act(const Cluster& db, const Operation& operation, const DatabaseCluster& c
     // because the other members would wait to see it lead.
     if (candidate != nullptr &&
         (!candidate->isSynchronous() ||
-         std::count_if(cluster.members.begin(), cluster.members.end(),
-                       [](const DatabaseMember& one) { return one.isSynchronous(); }) > 1)) {
+         std::ranges::count_if(cluster.members, &DatabaseMember::isSynchronous) > 1)) {
         body["candidate"] = candidate->name;
         out.allSynchronous = true;
     }
-    if (out.progress.mayAct && operation.step == kSwitching &&
+    if (out.progress.mayAct && operation.isAt(OperationStep::Switching) &&
         (operation.parameter("to") == kAny ||
          (candidate != nullptr && candidate->isSynchronous()))) {
         out.command = databaseCommand(db, observed, from, "POST", "/switchover", body);
@@ -150,7 +146,7 @@ void act(const Cluster& db, const Operation& operation, const DatabaseCluster& c
 Switchover switchoverOf(const Cluster& db, const SetView& view, const DatabaseCluster& cluster,
                         const Observed& observed) {
     const auto recorded = recordedOperation(db.app, db.name());
-    if (recorded && recorded->running() && recorded->kind != kSwitchover) {
+    if (recorded && recorded->running() && recorded->kind != OperationKind::Switchover) {
         return {.progress = {.operation = recorded}};
     }
     Switchover out{.progress = advance(recorded, nextOf(db, recorded, view, cluster, observed.now),

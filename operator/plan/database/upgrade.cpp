@@ -2,15 +2,17 @@
 
 #include <algorithm>
 #include <chrono>
-#include <cstdlib>
+#include <format>
 
 #include "api/object.h"
+#include "base/decimal.h"
 #include "base/text.h"
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/lost_status.h"
 #include "plan/common/region.h"
 #include "plan/common/requeue.h"
+#include "plan/common/rollout.h"
 #include "plan/database/busy.h"
 #include "plan/database/observed.h"
 #include "plan/database/pods.h"
@@ -25,10 +27,6 @@ namespace {
 
 using api::ScalableApp;
 using base::Json;
-using upgrade_step::kChecking;
-using upgrade_step::kShrinking;
-using upgrade_step::kStopping;
-using upgrade_step::kUpgrading;
 
 // The deadline of a major upgrade. It is long because the check copies and backs up all data.
 constexpr std::chrono::hours kTimeout{72};
@@ -36,7 +34,7 @@ constexpr std::chrono::minutes kLongestSwitchStart{15};
 constexpr size_t kLongestCause = 600;
 
 int64_t numberOf(const Operation& operation, const char* parameter) {
-    return std::strtoll(operation.parameter(parameter).c_str(), nullptr, 10);
+    return base::leadingNumber(operation.parameter(parameter)).value_or(0);
 }
 
 std::string firstMember(const Cluster& db) {
@@ -58,8 +56,8 @@ std::string runningImage(const SetView& view, const DatabaseCluster& cluster) {
 // Reads the current and the kept major version. They come from the last status while no member
 // answers, as when the new version does not start.
 void readVersions(const Cluster& db, const DatabaseCluster& cluster, Upgrade& out) {
-    out.major = db.remembered.database.majorVersion;
-    out.keptMajor = db.remembered.database.keptMajorVersion;
+    out.major = db.status()->majorVersion;
+    out.keptMajor = db.status()->keptMajorVersion;
     if (const auto* primary = cluster.primary()) {
         out.major = primary->tags.major.value_or(out.major);
     }
@@ -77,31 +75,32 @@ bool isWithdrawn(const Cluster& db, const Operation& operation) {
 // common cloud volume.
 std::string upgradeEstimate(const Cluster& db) {
     constexpr int64_t kBytesPerMinute = int64_t{125'000'000} * 60;
-    const auto bytes = base::intAt(db.remembered.backup.summary, "/last/databaseBytes").value_or(0);
+    const auto bytes = db.backupStatus()->last->databaseBytes.value_or(0);
     if (bytes <= 0) {
         return "";
     }
-    return "; it needs " + std::to_string((bytes >> 30) + 1) +
-           " GiB more, and the database will be down for about " +
-           std::to_string(bytes / kBytesPerMinute + 1) +
-           " min at 125 MB/s, or less on a volume that can clone files";
+    return std::format(
+        "; it needs {} GiB more, and the database will be down for about {} min at "
+        "125 MB/s, or less on a volume that can clone files",
+        (bytes >> 30) + 1, bytes / kBytesPerMinute + 1);
 }
 
 Operation withdrawn(const Operation& operation) {
-    return operation.at(kFailed, "`database.upgradeTo` or `database.image` was changed");
+    return operation.at(OperationStep::Failed,
+                        "`database.upgradeTo` or `database.image` was changed");
 }
 
 Operation stopping(const Operation& operation) {
-    return operation.at(kStopping, "waiting for the members to stop");
+    return operation.at(OperationStep::Stopping, "waiting for the members to stop");
 }
 
-Operation waitFor(const Operation& operation, const Json& job, const Observed& observed) {
+Operation waitFor(Operation operation, const Json& job, const Observed& observed) {
     const auto name = base::textAt(job, "/metadata/name");
     const auto cause = whyNotStarted(job, observed);
-    return operation.at(
-        operation.step,
+    operation.message =
         "waiting for the Job " +
-            (cause && !cause->starting ? base::cutUtf8(cause->text(name), kLongestCause) : name));
+        (cause && !cause->starting ? base::cutUtf8(cause->text(name), kLongestCause) : name);
+    return operation;
 }
 
 Operation afterCheck(const Cluster& db, const Operation& operation, const DatabaseCluster& cluster,
@@ -112,7 +111,7 @@ Operation afterCheck(const Cluster& db, const Operation& operation, const Databa
         return operation;
     }
     if (endedAs(*job, "Failed") != nullptr) {
-        return operation.at(kFailed, whyUpgradeFailed(*job, observed));
+        return operation.at(OperationStep::Failed, whyUpgradeFailed(*job, observed));
     }
     if (endedAs(*job, "Complete") == nullptr) {
         return waitFor(operation, *job, observed);
@@ -121,19 +120,19 @@ Operation afterCheck(const Cluster& db, const Operation& operation, const Databa
         return stopping(operation);
     }
     if (moverMayWork(db.app, observed)) {
-        return operation.at(kChecking, "waiting until no shard moves");
+        return operation.at(OperationStep::Checking, "waiting until no shard moves");
     }
     const int64_t to = numberOf(operation, "to");
     const bool back = to < numberOf(operation, "from");
     for (const auto& awaited : {awaitedOfOtherClusters(db, to, back, observed),
                                 back ? "" : awaitedOfOtherRegion(db, to, cluster)}) {
         if (!awaited.empty()) {
-            return operation.at(kChecking, "waiting for " + awaited);
+            return operation.at(OperationStep::Checking, "waiting for " + awaited);
         }
     }
     return back ? stopping(operation)
-                : operation.at(kShrinking, "waiting until " + firstMember(db) +
-                                               " is the primary and the only member");
+                : operation.at(OperationStep::Shrinking, "waiting until " + firstMember(db) +
+                                                             " is the primary and the only member");
 }
 
 // Whether the switch Job has waited too long without ever running. Only such a Job may be
@@ -144,11 +143,10 @@ bool switchNeverStarts(const Cluster& db, const Json& job, const Observed& obser
         observed.now < created + kLongestSwitchStart) {
         return false;
     }
-    for (const std::string outcome : {"failed", "succeeded"}) {
-        if (base::intAt(job, "/status/" + outcome).value_or(0) > 0 ||
-            base::at(job, "/status/uncountedTerminatedPods/" + outcome + "/0") != nullptr) {
-            return false;
-        }
+    if (countAt(&job, "/status/failed") > 0 || countAt(&job, "/status/succeeded") > 0 ||
+        base::at(job, "/status/uncountedTerminatedPods/failed/0") != nullptr ||
+        base::at(job, "/status/uncountedTerminatedPods/succeeded/0") != nullptr) {
+        return false;
     }
     // The pods are searched directly, because podsOfJob() would leave out an evicted pod.
     return std::ranges::none_of(childrenOf(observed, backupTierOf(db)), [&](const Json* child) {
@@ -164,15 +162,16 @@ Operation afterSwitch(const Cluster& db, const Operation& operation, const Obser
         return operation;
     }
     if (endedAs(*job, "Complete") != nullptr) {
-        return operation.at(kSucceeded, "the data is of PostgreSQL " + operation.parameter("to") +
-                                            "; that of " + operation.parameter("from") +
-                                            " is kept until `database.upgradeTo` is removed");
+        return operation.at(OperationStep::Succeeded,
+                            "the data is of PostgreSQL " + operation.parameter("to") +
+                                "; that of " + operation.parameter("from") +
+                                " is kept until `database.upgradeTo` is removed");
     }
     if (endedAs(*job, "Failed") != nullptr) {
-        return operation.at(kFailed, whyUpgradeFailed(*job, observed));
+        return operation.at(OperationStep::Failed, whyUpgradeFailed(*job, observed));
     }
     if (switchNeverStarts(db, *job, observed)) {
-        return operation.at(kFailed,
+        return operation.at(OperationStep::Failed,
                             "gave up after " + std::to_string(kLongestSwitchStart.count()) +
                                 " minutes of " + waitFor(operation, *job, observed).message);
     }
@@ -186,36 +185,33 @@ Operation afterSwitch(const Cluster& db, const Operation& operation, const Obser
 
 Operation resume(const Cluster& db, const Operation& operation, const SetView& view,
                  const DatabaseCluster& cluster, const Observed& observed) {
-    if (operation.step == kUpgrading) {
+    if (operation.isAt(OperationStep::Upgrading)) {
         return afterSwitch(db, operation, observed);
     }
     if (isWithdrawn(db, operation)) {
         return withdrawn(operation);
     }
     if (operation.parameters.contains(kFollowsParameter) && writesHere(db.app)) {
-        return operation.at(kFailed, "this region has become the primary region");
+        return operation.at(OperationStep::Failed, "this region has become the primary region");
     }
-    if (operation.step == kChecking) {
+    if (operation.isAt(OperationStep::Checking)) {
         return afterCheck(db, operation, cluster, observed);
     }
     const auto size =
         view.statefulSet == nullptr ? 0 : base::intAt(*view.statefulSet, "/spec/replicas");
-    if (operation.step == kShrinking) {
+    if (operation.isAt(OperationStep::Shrinking)) {
         const auto* primary = cluster.primary();
         const bool alone = size == 1 && view.pods.size() == 1 && primary != nullptr &&
                            primary->name == firstMember(db);
         return alone ? stopping(operation) : operation;
     }
-    return size == 0 && view.pods.empty() ? operation.at(kUpgrading, "creating the Job")
-                                          : operation;
+    return size == 0 && view.pods.empty()
+               ? operation.at(OperationStep::Upgrading, "creating the Job")
+               : operation;
 }
 
 Cause upgradeRefused(std::string detail) {
-    return {.reason = "UpgradeRefused",
-            .subject = "",
-            .detail = std::move(detail),
-            .since = "",
-            .needsHelp = true};
+    return {.reason = "UpgradeRefused", .detail = std::move(detail), .needsHelp = true};
 }
 
 std::string closedWayBack(int64_t cluster, int64_t major) {
@@ -248,13 +244,10 @@ std::optional<Cause> refusalOf(const ScalableApp& app, int64_t to, const Upgrade
 
 Operation begin(const Cluster& db, int64_t to, const Upgrade& upgrade, bool follows,
                 base::WallTime now) {
-    const auto second = std::chrono::floor<std::chrono::seconds>(now);  // the status stores seconds
-    Operation out{.kind = kMajorUpgrade,
+    Operation out{.kind = OperationKind::MajorUpgrade,
                   .set = db.name(),
-                  .step = kChecking,
+                  .step = api::word(OperationStep::Checking),
                   .message = "creating the Job",
-                  .startedAt = second,
-                  .deadline = second + kTimeout,
                   .parameters = {{"from", std::to_string(upgrade.major)},
                                  {"to", std::to_string(to)},
                                  {"fromImage", upgrade.image},
@@ -262,17 +255,17 @@ Operation begin(const Cluster& db, int64_t to, const Upgrade& upgrade, bool foll
     if (follows) {
         out.parameters[kFollowsParameter] = "true";
     }
-    return out;
+    return begun(out, now, kTimeout);
 }
 
 void follow(const Cluster& db, Progress progress, Upgrade& out) {
     const auto& operation = *progress.operation;
-    const bool succeeded = operation.step == kSucceeded;
+    const bool succeeded = operation.isAt(OperationStep::Succeeded);
     out.image = operation.parameter(succeeded ? "toImage" : "fromImage");
     if (succeeded) {
         out.major = numberOf(operation, "to");
         out.keptMajor = numberOf(operation, "from");
-    } else if (operation.step == kFailed && !isWithdrawn(db, operation)) {
+    } else if (operation.isAt(OperationStep::Failed) && !isWithdrawn(db, operation)) {
         out.failure = api::FailedUpgrade{.to = numberOf(operation, "to"),
                                          .image = operation.parameter("toImage"),
                                          .message = operation.message};
@@ -300,15 +293,15 @@ void consider(const Cluster& db, int64_t to, const SetView& view, const Database
     }
     const auto busy = busyWith(db, observed, Work::Upgrade);
     out.refusal = refusalOf(db.app, to, out, busy);
-    const auto& failure = db.remembered.database.failedUpgrade;
+    const auto& failure = db.status()->failedUpgrade;
     if (failure && failure->to == to && failure->image == db.spec.image) {
-        out.failure = failure;
+        out.failure = *failure;
     }
     const auto recorded = recordedOperation(db.app, db.name());
     out.awaited = busy ? busy->what : awaitedOfOtherRegion(db, to, cluster);
     const bool follows = !writesHere(db.app);  // a standby region takes no backups
     const bool prepared = out.awaited.empty() && cluster.primary() != nullptr &&
-                          outdatedMembers(view).empty() && (follows || db.remembered.backup.exists);
+                          outdatedMembers(view).empty() && (follows || db.backupStatus()->last);
     // A return to the previous version discards the current data, so it does not wait for a backup
     // or for other work.
     if (!out.refusal && !out.failure && !(recorded && recorded->running()) &&
@@ -317,7 +310,21 @@ void consider(const Cluster& db, int64_t to, const SetView& view, const Database
     }
 }
 
-void recoverFromJob(const Cluster& db, const Observed& observed, api::Remembered& out) {
+// Returns the cluster's part of the status, and creates that part if it is absent. A new entry of
+// `sharding.clusters` has no name, which shows that no plan has listed the cluster yet.
+api::DatabaseStatus& editDatabase(api::AppStatus& status, int64_t number) {
+    if (number == 0) {
+        return status.database.edit();
+    }
+    auto& clusters = status.sharding.edit().clusters;
+    auto found = std::ranges::find(clusters, number, &api::ClusterStatus::number);
+    if (found == clusters.end()) {
+        found = clusters.insert(found, api::ClusterStatus{.number = number});
+    }
+    return found->database.edit();
+}
+
+void recoverFromJob(const Cluster& db, const Observed& observed, api::AppStatus& out) {
     auto found = newestUpgradeJob(db, observed);
     if (!found) {
         return;
@@ -328,16 +335,15 @@ void recoverFromJob(const Cluster& db, const Observed& observed, api::Remembered
     if (switches && isFinished(*found->job) && !stopped) {
         return;  // the upgrade has ended, and the Job was kept only for its log
     }
-    const auto second = std::chrono::floor<std::chrono::seconds>(observed.now);
-    out.operations.push_back({.kind = kMajorUpgrade,
-                              .set = db.name(),
-                              .step = switches  ? kUpgrading
-                                      : stopped ? kStopping
-                                                : kChecking,
-                              .message = "resuming without a status",
-                              .startedAt = second,
-                              .deadline = second + kTimeout,
-                              .parameters = std::move(found->parameters)});
+    const auto step = switches  ? OperationStep::Upgrading
+                      : stopped ? OperationStep::Stopping
+                                : OperationStep::Checking;
+    out.operations.push_back(begun({.kind = OperationKind::MajorUpgrade,
+                                    .set = db.name(),
+                                    .step = api::word(step),
+                                    .message = "resuming without a status",
+                                    .parameters = std::move(found->parameters)},
+                                   observed.now, kTimeout));
 }
 
 }  // namespace
@@ -348,11 +354,11 @@ Upgrade upgradeOf(const Cluster& db, const SetView& view, const DatabaseCluster&
     readVersions(db, cluster, out);
     const auto recorded = recordedOperation(db.app, db.name());
     const auto& to = db.spec.upgradeTo;
-    if (recorded && recorded->kind == kMajorUpgrade && recorded->running()) {
+    if (recorded && recorded->kind == OperationKind::MajorUpgrade && recorded->running()) {
         follow(db, advance(recorded, resume(db, *recorded, view, cluster, observed), observed.now),
                out);
-        if (recorded->step != kChecking) {
-            out.mostMembers = recorded->step == kShrinking ? 1 : 0;
+        if (!recorded->isAt(OperationStep::Checking)) {
+            out.mostMembers = recorded->isAt(OperationStep::Shrinking) ? 1 : 0;
         }
     } else if (to && *to != out.major && hasRun(db, view)) {
         consider(db, *to, view, cluster, observed, out);
@@ -363,7 +369,7 @@ Upgrade upgradeOf(const Cluster& db, const SetView& view, const DatabaseCluster&
             "`database.image` and `database.upgradeTo` of the newer one to go on, or of the older "
             "one to go back");
     }
-    if (recorded && recorded->kind == kMajorUpgrade && jobHasVolume(db, observed)) {
+    if (recorded && recorded->kind == OperationKind::MajorUpgrade && jobHasVolume(db, observed)) {
         out.mostMembers = 0;
     }
     return out;
@@ -372,14 +378,14 @@ Upgrade upgradeOf(const Cluster& db, const SetView& view, const DatabaseCluster&
 void addUpgradeJobs(const Cluster& db, const Upgrade& upgrade, const SetView& view,
                     const Observed& observed, TierIntents& out) {
     const auto recorded = recordedOperation(db.app, db.name());
-    if (!recorded || recorded->kind != kMajorUpgrade) {
+    if (!recorded || recorded->kind != OperationKind::MajorUpgrade) {
         return;
     }
     for (const auto kind : {UpgradeJob::Check, UpgradeJob::Switch}) {
-        const bool isDue =
-            upgrade.progress && upgrade.progress->mayAct &&
-            (kind == UpgradeJob::Check ? recorded->step == kChecking
-                                       : recorded->step == kUpgrading && view.pods.empty());
+        const bool isDue = upgrade.progress && upgrade.progress->mayAct &&
+                           (kind == UpgradeJob::Check
+                                ? recorded->isAt(OperationStep::Checking)
+                                : recorded->isAt(OperationStep::Upgrading) && view.pods.empty());
         if (const auto* job = findChild(observed, "Job", upgradeJobName(db.app, *recorded, kind))) {
             // A finished check Job keeps a PVC with a copy of the data, so it stays only if it has
             // failed.
@@ -417,14 +423,14 @@ int64_t confirmedMajor(const Cluster& db, const DatabaseCluster& cluster,
     return settled ? primary->tags.major.value_or(0) : 0;
 }
 
-void recoverUpgrade(const ScalableApp& app, const Observed& observed, api::Remembered& out) {
+void recoverUpgrade(const ScalableApp& app, const Observed& observed, api::AppStatus& out) {
     if (!hasLostStatus(app, observed)) {
         return;
     }
     for (const auto& db : existingClusters(app, observed)) {
         Upgrade versions{.image = ""};
         readVersions(db, databaseCluster(db, observed), versions);
-        auto& known = out.clusters[db.number].database;
+        auto& known = editDatabase(out, db.number);
         known.majorVersion = versions.major;
         known.keptMajorVersion = versions.keptMajor;
         recoverFromJob(db, observed, out);
@@ -433,12 +439,11 @@ void recoverUpgrade(const ScalableApp& app, const Observed& observed, api::Remem
 
 void reportUpgrade(const Cluster& db, const Upgrade& upgrade, TierState& out) {
     const auto& to = db.spec.upgradeTo;
+    auto& status = out.summary.database.edit();
     if (upgrade.major > 0 && (to || upgrade.keptMajor > 0 || db.spec.sharding)) {
-        out.summary["majorVersion"] = upgrade.major;
+        status.majorVersion = upgrade.major;
     }
-    if (upgrade.keptMajor > 0) {
-        out.summary["keptMajorVersion"] = upgrade.keptMajor;
-    }
+    status.keptMajorVersion = std::max<int64_t>(upgrade.keptMajor, 0);
     if (const auto lacking = clusterWithoutWayBack(db.app, upgrade.keptMajor);
         lacking && to && upgrade.keptMajor > 0 && !upgradeIsUnderWay(db.app) &&
         clusterWithKeptData(db.app) == db.number) {
@@ -467,14 +472,11 @@ void reportUpgrade(const Cluster& db, const Upgrade& upgrade, TierState& out) {
         sooner(out.requeueAfter, std::chrono::milliseconds(std::chrono::minutes(1)));
     }
     if (const auto& failure = upgrade.failure) {
-        out.summary["failedUpgrade"] = {
-            {"to", failure->to}, {"image", failure->image}, {"message", failure->message}};
+        status.failedUpgrade = *failure;
         out.cause = Cause{.reason = "UpgradeFailed",
-                          .subject = "",
                           .detail = failure->message +
                                     "; the data is unchanged, and to try again, revert "
                                     "`database.image` and `database.upgradeTo` first",
-                          .since = "",
                           .needsHelp = true};
     } else if (upgrade.refusal) {
         out.cause = upgrade.refusal;
@@ -483,7 +485,8 @@ void reportUpgrade(const Cluster& db, const Upgrade& upgrade, TierState& out) {
             upgrade.awaited.empty() ? "a backup and for the members" : upgrade.awaited;
         out.progress += "; upgrade: " + (upgrade.progress ? upgrade.progress->operation->message
                                                           : "waiting for " + awaited);
-        const bool isAhead = !upgrade.progress || upgrade.progress->operation->step == kChecking;
+        const bool isAhead =
+            !upgrade.progress || upgrade.progress->operation->isAt(OperationStep::Checking);
         out.progress += isAhead && to > upgrade.major ? upgradeEstimate(db) : "";
     }
 }

@@ -21,15 +21,6 @@
 
 namespace plan {
 
-inline constexpr const char* kMajorUpgrade = "MajorUpgrade";
-
-namespace upgrade_step {
-inline constexpr const char* kChecking = "Checking";
-inline constexpr const char* kShrinking = "Shrinking";
-inline constexpr const char* kStopping = "Stopping";
-inline constexpr const char* kUpgrading = "Upgrading";
-}  // namespace upgrade_step
-
 struct Upgrade {
     std::optional<Progress> progress = {};  // empty unless an upgrade begins, runs or ends now
     std::string image;                      // the image that the members get now
@@ -55,6 +46,6 @@ void reportUpgrade(const Cluster& db, const Upgrade& upgrade, TierState& out);
 
 // Recovers a running upgrade from its Job after a lost status. The Job may be halfway through
 // switching the data.
-void recoverUpgrade(const api::ScalableApp& app, const Observed& observed, api::Remembered& out);
+void recoverUpgrade(const api::ScalableApp& app, const Observed& observed, api::AppStatus& out);
 
 }  // namespace plan

@@ -92,7 +92,8 @@ Json podOf(const Cluster& db, const Observed& observed, const Operation& operati
 }  // namespace
 
 std::string upgradeJobName(const ScalableApp& app, const Operation& operation, UpgradeJob job) {
-    auto identity = Json::array({base::formatTime(operation.startedAt), operation.parameters});
+    const auto startedAt = operation.startedAt.value_or(base::WallTime());
+    auto identity = Json::array({base::formatTime(startedAt), operation.parameters});
     if (operation.set != databaseName(app)) {  // clusters begin in the same second, so add the name
         identity.push_back(operation.set);
     }

@@ -15,16 +15,17 @@ namespace plan {
 namespace {
 
 std::optional<Operation> upgradeAtStep(const api::ScalableApp& app, int64_t cluster,
-                                       const char* step) {
+                                       OperationStep step) {
     auto recorded = recordedOperation(app, databaseName(app, cluster));
-    return recorded && recorded->kind == kMajorUpgrade && recorded->step == step ? recorded
-                                                                                 : std::nullopt;
+    return recorded && recorded->kind == OperationKind::MajorUpgrade && recorded->isAt(step)
+               ? recorded
+               : std::nullopt;
 }
 
 // Whether the cluster has passed its check and waits for its turn. This is false once the cluster
 // is past the step Checking, because it then has its turn.
 bool waitsAfterItsCheck(const Cluster& db, const Observed& observed) {
-    const auto operation = upgradeAtStep(db.app, db.number, upgrade_step::kChecking);
+    const auto operation = upgradeAtStep(db.app, db.number, OperationStep::Checking);
     if (!operation) {
         return false;
     }
@@ -38,33 +39,41 @@ bool awaitsFirstStandby(const Cluster& db, const Observed& observed) {
            std::ranges::none_of(databaseCluster(db, observed).members, &DatabaseMember::streams);
 }
 
+// Returns the numbers of the clusters that the last status describes.
+std::set<int64_t> knownClusters(const api::ScalableApp& app) {
+    std::set<int64_t> out{0};
+    for (const auto& cluster : app.status.sharding->clusters) {
+        out.insert(cluster.number);
+    }
+    return out;
+}
+
 }  // namespace
 
 bool upgradeIsUnderWay(const api::ScalableApp& app) {
-    return versionsDiffer(app) ||
-           std::ranges::any_of(app.remembered.operations, [](const auto& one) {
-               return one.kind == kMajorUpgrade && one.step != kSucceeded && one.step != kFailed;
+    return versionsDiffer(app) || std::ranges::any_of(app.status.operations, [](const auto& one) {
+               return one.kind == OperationKind::MajorUpgrade && one.running();
            });
 }
 
 bool versionsDiffer(const api::ScalableApp& app) {
-    if (app.remembered.clusters.size() < 2) {
+    if (knownClusters(app).size() < 2) {
         return false;
     }
     std::set<int64_t> majors;
-    for (const auto& [number, cluster] : app.remembered.clusters) {
-        if (upgradeAtStep(app, number, upgrade_step::kUpgrading)) {
+    for (const int64_t number : knownClusters(app)) {
+        if (upgradeAtStep(app, number, OperationStep::Upgrading)) {
             return true;
         }
-        majors.insert(cluster.database.majorVersion);
+        majors.insert(app.status.databaseOf(number)->majorVersion);
     }
     majors.erase(0);
     return majors.size() > 1;
 }
 
 std::optional<int64_t> clusterWithKeptData(const api::ScalableApp& app) {
-    for (const auto& [number, cluster] : app.remembered.clusters) {
-        if (cluster.database.keptMajorVersion > 0) {
+    for (const int64_t number : knownClusters(app)) {
+        if (app.status.databaseOf(number)->keptMajorVersion > 0) {
             return number;
         }
     }
@@ -72,8 +81,8 @@ std::optional<int64_t> clusterWithKeptData(const api::ScalableApp& app) {
 }
 
 std::optional<int64_t> clusterWithoutWayBack(const api::ScalableApp& app, int64_t major) {
-    for (const auto& [number, cluster] : app.remembered.clusters) {
-        const auto& known = cluster.database;
+    for (const int64_t number : knownClusters(app)) {
+        const auto& known = *app.status.databaseOf(number);
         if (known.majorVersion > major && known.keptMajorVersion != major) {
             return number;
         }
@@ -88,7 +97,7 @@ std::string awaitedOfOtherClusters(const Cluster& db, int64_t to, bool back,
         // start cannot take down the next cluster. A return to the old version has to work when
         // nothing runs.
         const bool isDone =
-            other.remembered.database.majorVersion == to && (back || primaryTags(other, observed));
+            other.status()->majorVersion == to && (back || primaryTags(other, observed));
         // An upgrade drops the standbys, and only one cluster at a time may be without them.
         if (other.number != db.number && isDone && !back && awaitsFirstStandby(other, observed)) {
             return "a streaming standby of cluster " + std::to_string(other.number);

@@ -34,11 +34,9 @@ std::optional<Cause> memoryProblem(const api::Database& database) {
         return std::nullopt;
     }
     return Cause{.reason = "MemoryTooSmall",
-                 .subject = "",
                  .detail = "`database.resources.limits.memory` is " + limit + ": set it to " +
                            least + " or more, or lower `shared_buffers` from " +
                            std::to_string(buffers) + "MB",
-                 .since = "",
                  .needsHelp = true};
 }
 

@@ -1,6 +1,7 @@
 #include "plan/exposure/exposure.h"
 
 #include <algorithm>
+#include <format>
 
 #include "api/condition.h"
 #include "plan/adoption.h"
@@ -27,18 +28,13 @@ constexpr const char* kPlainListener = "http";
 constexpr auto kAskAgain = 10s;
 constexpr auto kAskRarely = 60s;
 
-const char* nameOf(Exposure exposure) {
-    switch (exposure) {
-        case Exposure::Ingress:
-            return "Ingress";
-        case Exposure::Gateway:
-            return "Gateway";
-        case Exposure::LoadBalancer:
-            return "LoadBalancer";
-        case Exposure::ClusterIP:
-            break;
-    }
-    return "ClusterIP";
+// The tier is wanted only with one of these three exposures.
+api::EntryPointType entryPointOf(const ScalableApp& app) {
+    using enum api::EntryPointType;
+    const auto exposure = app.loadBalancer.exposure;
+    return exposure == Exposure::Ingress   ? Ingress
+           : exposure == Exposure::Gateway ? Gateway
+                                           : LoadBalancer;
 }
 
 bool byName(const ScalableApp& app) {
@@ -71,7 +67,7 @@ Json ingressOf(const ScalableApp& app, const Observed& observed) {
     Json backend{{"service", {{"name", app.name}, {"port", std::move(port)}}}};
     Json path{{"path", "/"}, {"pathType", "Prefix"}, {"backend", backend}};
     Json out = childOf(app, "networking.k8s.io/v1", "Ingress", app.name, kExposureTier);
-    annotateWayIn(app, out);
+    annotateExposure(app, out);
     for (const auto& host : hostsOf(app)) {
         out["spec"]["rules"].push_back(
             {{"host", host}, {"http", {{"paths", Json::array({path})}}}});
@@ -119,7 +115,7 @@ Json gatewayOf(const ScalableApp& app, const Environment& environment) {
                                        environment.gateway.httpPort, "HTTP"));
     }
     Json out = childOf(app, gatewayApiVersion(), "Gateway", app.name, kExposureTier);
-    annotateWayIn(app, out);
+    annotateExposure(app, out);
     out["spec"]["listeners"] = std::move(listeners);
     if (!environment.gatewayClass.empty()) {
         out["spec"]["gatewayClassName"] = environment.gatewayClass;
@@ -174,7 +170,7 @@ Json routeOf(const ScalableApp& app, const Environment& environment) {
     }
     Json out = routeNamed(app, app.name, std::move(parents), std::move(rule));
     if (!environment.sharedGateway.empty()) {
-        annotateWayIn(app, out);
+        annotateExposure(app, out);
     }
     return out;
 }
@@ -335,7 +331,7 @@ std::optional<Cause> missingSecret(const ScalableApp& app, const Environment& en
 // Clauses of the spec that lie with the way in, and that it has no words for.
 std::vector<std::string> unenforced(const ScalableApp& app, const Environment& environment) {
     std::vector<std::string> out;
-    std::string target = nameOf(app.loadBalancer.exposure);
+    std::string target = api::word(entryPointOf(app));
     if (app.loadBalancer.algorithm == api::Algorithm::SourceIPHash &&
         app.loadBalancer.trustedProxies == 0) {
         out.push_back(
@@ -384,7 +380,7 @@ std::string urlOf(const ScalableApp& app, const std::string& address) {
 
 std::string progressOf(const ScalableApp& app, const Environment& environment,
                        const std::string& address) {
-    std::string out = std::string(nameOf(app.loadBalancer.exposure)) + " " + app.name;
+    std::string out = api::word(entryPointOf(app)) + " " + app.name;
     if (byName(app)) {
         out += " for " + urlOf(app, address);
     }
@@ -438,16 +434,13 @@ TierState state(const ScalableApp& app, const Observed& observed) {
     // Some controllers never publish an address: that alone keeps no application from being ready.
     out.doing = out.serving ? "" : "WaitingForAddress";
     out.settled = !out.cause;
-    out.summary = {{"type", nameOf(app.loadBalancer.exposure)}};
-    if (!address.empty()) {
-        out.summary["address"] = address;
-    }
+    out.summary.exposure = api::ExposureStatus{.type = entryPointOf(app), .address = address};
     if (auto url = urlOf(app, address); !url.empty() && !obstacle(app, observed)) {
         out.endpoints = {{"public", url}};
     }
     if (app.loadBalancer.exposure == Exposure::Gateway && !shared &&
         !environment.gatewayClass.empty()) {
-        out.effective["gatewayClassName"] = environment.gatewayClass;
+        out.summary.effective.edit().exposure.edit().gatewayClassName = environment.gatewayClass;
     }
     tellOfClauses(app, environment, out);
     warnOfSharedAddresses(environment, out);
@@ -459,19 +452,18 @@ TierState state(const ScalableApp& app, const Observed& observed) {
 
 // From outside the cluster, where a way in is asked for.
 std::optional<Hop> exposureHop(const HopEvidence& seen) {
-    auto type = base::stringAt(seen.app, "/status/exposure/type");
-    if (!type) {
+    const auto& exposure = *seen.status.exposure;
+    if (!exposure.type) {
         return std::nullopt;
     }
-    const auto* exposed = api::findCondition(seen.conditions, kExposed);
-    Hop hop{
-        .name = "outside",
-        .detail = *type + " at " +
-                  base::stringAt(seen.app, "/status/exposure/address").value_or("no address yet"),
-        .works = exposed != nullptr && exposed->status == api::kTrue};
-    for (const auto& endpoint : base::arrayAt(seen.app, "/status/endpoints")) {
-        if (base::stringAt(endpoint, "/name") == "public") {
-            hop.detail = base::stringAt(endpoint, "/address").value_or("") + ", " + hop.detail;
+    const auto* exposed = api::findCondition(seen.status.conditions, kExposed);
+    Hop hop{.name = "outside",
+            .detail = std::format("{} at {}", api::word(exposure.type),
+                                  exposure.address.empty() ? "no address yet" : exposure.address),
+            .works = exposed != nullptr && exposed->status == api::kTrue};
+    for (const auto& endpoint : seen.status.endpoints) {
+        if (endpoint.name == "public") {
+            hop.detail = endpoint.address + ", " + hop.detail;
         }
     }
     return hop;

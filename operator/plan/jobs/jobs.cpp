@@ -218,24 +218,24 @@ std::optional<Cause> troubleOf(const ScalableApp& app, const api::Job& job,
 TierState state(const ScalableApp& app, const Observed& observed) {
     TierState out;
     out.settled = true;
-    size_t failing = 0;
+    auto& status = out.summary.jobs.edit();
     for (const auto& job : app.jobs) {
         if (auto cause = troubleOf(app, job, observed)) {
-            ++failing;
+            ++status.failing;
             out.cause = out.cause ? out.cause : cause;
         }
     }
-    out.serving = failing == 0;
+    out.serving = status.failing == 0;
     auto all = std::to_string(app.jobs.size());
     out.progress = all + (app.jobs.size() == 1 ? " job" : " jobs") +
                    (app.maintenance.enabled  ? " suspended for maintenance"
                     : recreateStopsJobs(app) ? " suspended for the release"
                                              : " on schedule");
-    out.summary = {{"scheduled", app.jobs.size()}, {"failing", failing}};
-    if (auto removed = finishing(app, observed).size(); removed > 0) {
-        out.summary["finishing"] = removed;
+    status.scheduled = std::ssize(app.jobs);
+    status.finishing = std::ssize(finishing(app, observed));
+    if (status.finishing > 0) {
         out.progress +=
-            ", " + std::to_string(removed) +
+            ", " + std::to_string(status.finishing) +
             (isDraining(app) ? " suspended for the handover" : " removed and finishing a run");
     } else if (app.jobs.empty()) {
         out.requeueAfter = 100ms;  // the next plan drops the tier from the status
@@ -243,14 +243,17 @@ TierState state(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
-void recoverJobs(const ScalableApp& app, const Observed& observed, api::Remembered& out) {
-    out.hadJobs =
-        out.hadJobs || (hasLostStatus(app, observed) && !finishing(app, observed).empty());
+void recoverJobs(const ScalableApp& app, const Observed& observed, api::AppStatus& out) {
+    if (hasLostStatus(app, observed)) {
+        if (const auto removed = finishing(app, observed); !removed.empty()) {
+            out.jobs.edit().finishing = std::ssize(removed);
+        }
+    }
 }
 
 // The tier outlives its last job until that job's run has ended.
 bool jobsWanted(const ScalableApp& app) {
-    return !app.jobs.empty() || app.remembered.hadJobs;
+    return !app.jobs.empty() || app.status.jobs->scheduled > 0 || app.status.jobs->finishing > 0;
 }
 
 }  // namespace

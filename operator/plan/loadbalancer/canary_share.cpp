@@ -1,9 +1,9 @@
 #include "plan/loadbalancer/canary_share.h"
 
 #include <algorithm>
-#include <charconv>
 #include <chrono>
 
+#include "base/decimal.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
@@ -19,6 +19,18 @@ constexpr const char* kSharePoll = "canary/release";
 
 std::string shareTime(base::WallTime time) {
     return std::to_string(std::chrono::system_clock::to_time_t(time));
+}
+
+VisitorCounts visitorCountsAt(const base::Json& object, const std::string& pointer) {
+    const auto count = [&](const char* name) {
+        constexpr int64_t kMost = 1'000'000'000'000;  // a cap, so that sums cannot overflow
+        return std::clamp<int64_t>(base::intAt(object, pointer + name).value_or(0), 0, kMost);
+    };
+    return {.visitors = count("/visitors"),
+            .failed = count("/failed"),
+            .slow = count("/slow"),
+            .rejected = count("/rejected"),
+            .waiting = count("/waiting")};
 }
 
 // Returns the part of a report whose change causes a reconcile. Of the successful visitors, only
@@ -52,27 +64,6 @@ void announceShare(const std::optional<CanaryShare>& share, const Observed& obse
     annotatePods(observed, kBalancerTier, kShareAnnotation, share ? shareText(*share) : "", out);
 }
 
-VisitorCounts& VisitorCounts::operator+=(const VisitorCounts& more) {
-    visitors += more.visitors;
-    failed += more.failed;
-    slow += more.slow;
-    rejected += more.rejected;
-    waiting += more.waiting;
-    return *this;
-}
-
-VisitorCounts visitorCountsAt(const base::Json& object, const std::string& pointer) {
-    const auto count = [&](const char* name) {
-        constexpr int64_t kMost = 1'000'000'000'000;  // a cap, so that sums cannot overflow
-        return std::clamp<int64_t>(base::intAt(object, pointer + name).value_or(0), 0, kMost);
-    };
-    return {.visitors = count("/visitors"),
-            .failed = count("/failed"),
-            .slow = count("/slow"),
-            .rejected = count("/rejected"),
-            .waiting = count("/waiting")};
-}
-
 std::optional<ShareReport> shareReportIn(const PodAnswer& answer) {
     const auto body = base::parseJson(answer.body);
     if (!body || !base::intAt(*body, "/test")) {
@@ -90,9 +81,7 @@ std::optional<ShareReport> shareReportIn(const PodAnswer& answer) {
 
 bool terminatingBalancerHasShare(const Observed& observed) {
     return std::ranges::any_of(childrenOf(observed, kBalancerTier), [&](const base::Json* pod) {
-        const auto share = annotationOf(*pod, kShareAnnotation);
-        int64_t expiry = 0;
-        std::from_chars(share.data(), share.data() + share.size(), expiry);
+        const auto expiry = base::leadingNumber(annotationOf(*pod, kShareAnnotation)).value_or(0);
         return expiry > std::chrono::system_clock::to_time_t(observed.now) &&
                base::at(*pod, "/metadata/deletionTimestamp") != nullptr && isActivePod(*pod);
     });

@@ -32,24 +32,12 @@ std::string shareText(const CanaryShare& share);
 void announceShare(const std::optional<CanaryShare>& share, const Observed& observed,
                    TierIntents& out);
 
-// The counts of one release's visitors. A visitor adds to each count at most once in a draw.
-struct VisitorCounts {
-    int64_t visitors = 0;
-    int64_t failed = 0;
-    int64_t slow = 0;
-    int64_t rejected = 0;  // visitors who got a 4xx response
-    int64_t waiting = 0;   // visitors whose first request has had no response yet
-    bool operator==(const VisitorCounts&) const = default;
-    VisitorCounts& operator+=(const VisitorCounts& more);
-    bool isAtLeastHalf(int64_t count) const { return 2 * count >= visitors; }
-};
+using api::VisitorCounts;
 
 struct SideCounts {
     VisitorCounts ofNew = {};
     VisitorCounts ofOld = {};
 };
-
-VisitorCounts visitorCountsAt(const base::Json& object, const std::string& pointer);
 
 struct ShareReport {
     int64_t test = 0;     // the id of the test that the counts belong to

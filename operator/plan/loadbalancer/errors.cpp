@@ -1,6 +1,7 @@
 #include "plan/loadbalancer/errors.h"
 
 #include <algorithm>
+#include <format>
 #include <optional>
 
 #include "api/condition.h"
@@ -17,6 +18,7 @@
 namespace plan {
 namespace {
 
+using api::ErrorRateStatus;
 using namespace std::chrono_literals;
 
 constexpr int64_t kHighPercent = 5;
@@ -80,55 +82,47 @@ Counts countedByBalancers(const Observed& observed) {
     return out;
 }
 
-std::optional<api::RememberedErrors> errorsNow(const api::ScalableApp& app,
-                                               const Observed& observed) {
-    const auto& before = app.remembered.errors;
+api::Part<ErrorRateStatus> errorsNow(const api::ScalableApp& app, const Observed& observed) {
+    const auto& before = app.status.loadBalancer->errors;
     const auto lately = countedByBalancers(observed);
     if (webResponsesIn(lately) == 0) {
-        return before && observed.now < before->seenAt + kKeptWithoutResponses ? before
-                                                                               : std::nullopt;
+        return observed.now < before->seenAt + kKeptWithoutResponses ? before
+                                                                     : api::Part<ErrorRateStatus>();
     }
     const int64_t percent = errorPercentOf(lately);
     if (before ? percent < kHighPercent : !hasHighErrorRate(lately)) {
-        return std::nullopt;
+        return {};
     }
     // The record is refreshed only at intervals, or every poll would cause a status write.
     if (before && observed.now < before->seenAt + kWhileErrorsLast) {
         return before;
     }
-    return api::RememberedErrors{
-        .since = before ? before->since : observed.now, .seenAt = observed.now, .percent = percent};
+    return ErrorRateStatus{
+        .percent = percent, .since = before ? before->since : observed.now, .seenAt = observed.now};
 }
 
 // Returns the error record for a hang, with a rate of 100 %. A quiet site that hangs has too few
 // errors to measure a rate.
-api::RememberedErrors errorsOfHang(const api::ScalableApp& app, const Hang& hang,
-                                   base::WallTime now) {
-    const auto& before = app.remembered.errors;
-    return {.since = before ? before->since : now - hang.lasted,
-            .seenAt = before && now < before->seenAt + kWhileErrorsLast ? before->seenAt : now,
-            .percent = 100};
+ErrorRateStatus errorsOfHang(const api::ScalableApp& app, const Hang& hang, base::WallTime now) {
+    const auto& before = app.status.loadBalancer->errors;
+    return {.percent = 100,
+            .since = before ? before->since : now - hang.lasted,
+            .seenAt = before && now < before->seenAt + kWhileErrorsLast ? before->seenAt : now};
 }
 
 // Returns the running release if its rollout was in progress or had just ended when the errors
 // began, and otherwise null.
-const base::Json* releaseBefore(const api::ScalableApp& app, base::WallTime since) {
-    const auto& history = app.remembered.release.history;
+const api::ReleaseEntry* releaseBefore(const api::ScalableApp& app, base::WallTime since) {
+    const auto& history = app.status.web->releases;
     if (history.size() < 2) {
         return nullptr;
     }
     const auto& last = history.back();
-    const auto outcome = base::viewAt(last, "/outcome");
-    base::WallTime started;
-    base::WallTime finished;
-    if ((outcome != "RollingOut" && outcome != "Released") ||
-        base::at(last, "/returnsTo") != nullptr ||
-        !base::parseTime(base::textAt(last, "/startedAt"), started) || started > since) {
-        return nullptr;
-    }
-    const bool longAgo = base::parseTime(base::textAt(last, "/finishedAt"), finished) &&
-                         finished + kReleaseIsRecent < since;
-    return longAgo ? nullptr : &last;
+    const bool runs = last.outcome == api::ReleaseOutcome::RollingOut ||
+                      last.outcome == api::ReleaseOutcome::Released;
+    const bool isRecent = last.startedAt && *last.startedAt <= since &&
+                          last.finishedAt.value_or(since) + kReleaseIsRecent >= since;
+    return runs && last.returnsTo == 0 && isRecent ? &last : nullptr;
 }
 
 // Returns whether the fault began at most a minute before the errors. An older fault is a less
@@ -139,13 +133,14 @@ bool beganWithErrors(const api::Condition& fault, base::WallTime since) {
 }
 
 ExtraCondition highErrorRate(const api::ScalableApp& app, const Observed& observed,
-                             const api::RememberedErrors& errors, bool hangs) {
+                             const ErrorRateStatus& errors) {
     const auto lately = countedByBalancers(observed);
     const int64_t leftLate = counterIn(lately, "leftLate");
     const int64_t ofOverload =
         counterIn(lately, "abandoned") - leftLate + counterIn(lately, "shed");
-    const auto what = hangs ? "requests wait in vain, and no web pod has answered one"
-                            : std::to_string(errors.percent) + " % of " + failuresInWords(lately);
+    const auto what = errors.hanging
+                          ? "requests wait in vain, and no web pod has answered one"
+                          : std::to_string(errors.percent) + " % of " + failuresInWords(lately);
     ExtraCondition out{.type = kErrorRateCondition,
                        .value = true,
                        .reason = "ServerErrors",
@@ -160,10 +155,9 @@ ExtraCondition highErrorRate(const api::ScalableApp& app, const Observed& observ
         out.message += "; " + dependency->message;
     } else if (release != nullptr) {
         out.reason = "ErrorsAfterRelease";
-        out.message += "; release " + std::to_string(base::intAt(*release, "/number").value_or(0)) +
-                       " (" + base::textAt(*release, "/image") + ") began just before, at " +
-                       base::textAt(*release, "/startedAt");
-    } else if (hangs || 2 * leftLate > webErrorsIn(lately)) {
+        out.message += std::format("; release {} ({}) began just before, at {}", release->number,
+                                   release->image, base::formatTime(release->startedAt.value()));
+    } else if (errors.hanging || 2 * leftLate > webErrorsIn(lately)) {
         out.reason = "RequestsHang";
     } else if (2 * ofOverload > webErrorsIn(lately)) {
         out.reason = "PodsOverloaded";
@@ -219,9 +213,9 @@ StatusMetric hangMetric() {
     return {
         "scalableapp_hanging",
         "1 while requests of the ScalableApp wait in vain and no web pod answers any, else absent",
-        "", [](const base::Json& status) {
+        "", [](const api::AppStatus& status) {
             std::map<std::string, double> out;
-            if (base::boolAt(status, "/loadBalancer/errors/hanging").value_or(false)) {
+            if (status.loadBalancer->errors->hanging) {
                 out[""] = 1;
             }
             return out;
@@ -236,27 +230,23 @@ void reportErrors(const api::ScalableApp& app, const Observed& observed, TierSta
     const bool expected = app.maintenance.enabled || isInterrupted(app, observed);
     const auto hang = expected ? std::nullopt : hangOf(observed);
     const bool hangs = hang && hang->isOutage;
-    const auto errors = expected ? std::nullopt
-                        : hangs  ? errorsOfHang(app, *hang, observed.now)
-                                 : errorsNow(app, observed);
+    auto& errors = out.summary.loadBalancer.edit().errors;
+    if (!expected) {
+        errors = hangs ? errorsOfHang(app, *hang, observed.now) : errorsNow(app, observed);
+    }
     if (hang) {
         // A hang is checked on a timer: time alone can make it an outage, and a response at another
         // balancer causes no reconcile.
         sooner(out.requeueAfter, kWhileRequestsHang);
     }
     if (errors) {
-        out.summary["errors"] = {{"percent", errors->percent},
-                                 {"since", base::formatTime(errors->since)},
-                                 {"seenAt", base::formatTime(errors->seenAt)}};
+        errors.edit().hanging = hangs;
         sooner(out.requeueAfter, kWhileErrorsLast);
     }
-    if (hangs) {
-        out.summary["errors"]["hanging"] = true;
-    }
-    const bool was = api::findCondition(app.conditions, kErrorRateCondition) != nullptr;
+    const bool was = api::findCondition(app.status.conditions, kErrorRateCondition) != nullptr;
     const bool is = errors && (hangs || errors->seenAt >= errors->since + kSustained);
     if (is) {
-        out.conditions.push_back(highErrorRate(app, observed, *errors, hangs));
+        out.conditions.push_back(highErrorRate(app, observed, *errors));
     }
     if (was != is) {
         out.events.push_back(

@@ -313,7 +313,7 @@ std::vector<PodRequest> balancerPolls(const ScalableApp& app, const Observed& ob
     return out;
 }
 
-std::map<std::string, double> balancerFullSeries(const Json& status) {
+std::map<std::string, double> balancerFullSeries(const api::AppStatus& status) {
     return fullProxySeries(status, kBalancerNearlyFull);
 }
 
@@ -327,8 +327,8 @@ std::vector<const Json*> lingering(const ScalableApp& app, const Observed& obser
                                                  : std::vector<const Json*>();
 }
 
-std::vector<TierRow> loadBalancerRows(const base::Json& app) {
-    if (base::intAt(app, "/status/loadBalancer/replicas").value_or(0) <= 0) {
+std::vector<TierRow> loadBalancerRows(const base::Json&, const api::AppStatus& status) {
+    if (status.loadBalancer->replicas <= 0) {
         return {};
     }
     return {{.title = "Load balancer", .engine = "HAProxy"}};
@@ -359,7 +359,8 @@ bool balancersRollOut(const ScalableApp& app, const Observed& observed) {
     return !hasOnlyCurrentPods(*deployment) || (wanted && differs(*wanted, *deployment));
 }
 
-std::optional<base::WallTime> balancersAskUntil(const ScalableApp& app, const Observed& observed) {
+std::optional<base::WallTime> balancersDrainUntil(const ScalableApp& app,
+                                                  const Observed& observed) {
     std::optional<base::WallTime> out;
     for (const auto* child : childrenOf(observed, kBalancerTier)) {
         if (base::stringAt(*child, "/kind") != "Pod") {

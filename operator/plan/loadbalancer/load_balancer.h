@@ -35,7 +35,7 @@ bool balancersRollOut(const api::ScalableApp& app, const Observed& observed);
 
 // Returns until when terminating balancers may send requests to web pods, or nothing if none
 // terminates.
-std::optional<base::WallTime> balancersAskUntil(const api::ScalableApp& app,
-                                                const Observed& observed);
+std::optional<base::WallTime> balancersDrainUntil(const api::ScalableApp& app,
+                                                  const Observed& observed);
 
 }  // namespace plan

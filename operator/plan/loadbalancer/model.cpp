@@ -92,7 +92,7 @@ HaproxyModel balancerModel(const ScalableApp& app, const ZonesServed& served,
     }
     if (app.maintenance.enabled) {
         model.maintenanceRetryAfter = app.maintenance.retryAfterSeconds;
-    } else if (app.web.recreates || app.hold.recreateStep != api::RecreateStep::None) {
+    } else if (app.web.recreates || app.hold.recreateStep.has_value()) {
         model.interruptionRetryAfter = app.maintenance.retryAfterSeconds;
     }
     if (app.web.canary) {

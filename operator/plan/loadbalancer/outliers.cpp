@@ -99,7 +99,7 @@ std::vector<OutlierReport> outlierReports(const Observed& observed) {
 }
 
 bool anyBalancerReaches(const std::vector<OutlierReport>& reports, const char* word) {
-    return std::ranges::any_of(reports, [&](const auto& report) { return report.reaches == word; });
+    return std::ranges::contains(reports, word, &OutlierReport::reaches);
 }
 
 // Returns the finding about a web pod, if any. It is confirmed only if every balancer with traffic
@@ -200,7 +200,7 @@ std::optional<api::Condition> troubledDependency(const api::ScalableApp& app,
                                                  const Observed& observed) {
     for (const char* type :
          {"DatabaseReady", "PoolerReady", "CacheReady", "QueueReady", "BucketReady"}) {
-        const auto* condition = api::findCondition(app.conditions, type);
+        const auto* condition = api::findCondition(app.status.conditions, type);
         if (condition != nullptr && condition->status == api::kFalse) {
             return *condition;
         }
@@ -221,7 +221,7 @@ bool holdsOutliers(const api::ScalableApp& app, const Observed& observed) {
     };
     // Nothing reports the connection slots of an import's source.
     const bool imports = app.database && app.database->import &&
-                         app.remembered.cluster(0).database.importStep != "Done";
+                         app.status.database->import->step != api::ImportStep::Done;
     return app.loadBalancer.outlierDetection &&
            (troubledDependency(app, observed) || poolerIsFull(observed) || imports ||
             countAt(findChild(observed, "Deployment", canaryName(app)), "/spec/replicas") > 0 ||
@@ -286,7 +286,7 @@ void reportOutliers(const api::ScalableApp& app, const Observed& observed, TierS
         sooner(out.requeueAfter, untilAfter(replacementCountsUntil(replacement), observed.now));
     }
     warnings.resize(std::min(warnings.size(), kMostOutliersNamed));
-    out.warnings.insert(out.warnings.end(), warnings.begin(), warnings.end());
+    out.warnings.append_range(warnings);
 }
 
 }  // namespace plan

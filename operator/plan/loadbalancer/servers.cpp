@@ -1,10 +1,10 @@
 #include "plan/loadbalancer/servers.h"
 
 #include <algorithm>
-#include <charconv>
 #include <string_view>
 
 #include "api/object.h"
+#include "base/decimal.h"
 #include "plan/common/children.h"
 #include "plan/common/no_servers.h"
 #include "plan/common/polls.h"
@@ -28,8 +28,7 @@ std::vector<int64_t> webBackendValues(std::string_view text, const std::string& 
         auto line = text.substr(at + series.size());
         line = line.substr(0, line.find('\n'));
         if (line.starts_with("web\"") || line.starts_with("zone-")) {
-            const auto digits = line.substr(line.rfind(' ') + 1);
-            std::from_chars(digits.data(), digits.data() + digits.size(), out.emplace_back());
+            out.push_back(base::leadingNumber(line.substr(line.rfind(' ') + 1)).value_or(0));
         }
     }
     return out;

@@ -2,7 +2,8 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <cstdlib>
+
+#include "base/decimal.h"
 
 namespace plan {
 namespace {
@@ -14,8 +15,9 @@ constexpr int64_t kLeastNewSlots = 128;
 void settleSlotsOf(const std::string& runningConfig, int64_t least, HaproxyPool& pool) {
     const auto line = "server-template " + pool.name + "- 1-";
     const auto at = runningConfig.find(line);
-    const int64_t running =
-        at == std::string::npos ? 0 : std::strtoll(&runningConfig[at + line.size()], nullptr, 10);
+    const int64_t running = at == std::string::npos
+                                ? 0
+                                : base::leadingNumber(&runningConfig[at + line.size()]).value_or(0);
     pool.slots = running >= pool.slots ? running : std::max(pool.slots, least);
 }
 

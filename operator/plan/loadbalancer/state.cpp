@@ -1,5 +1,7 @@
 #include "plan/loadbalancer/state.h"
 
+#include <format>
+
 #include "api/condition.h"
 #include "plan/common/children.h"
 #include "plan/common/proxy_usage.h"
@@ -66,7 +68,7 @@ std::optional<ExtraCondition> circuit(const ScalableApp& app, const Observed& ob
         return circuitCondition(app, circuits);
     }
     // Nobody could be asked: what was known stands.
-    const auto* before = api::findCondition(app.conditions, kCircuitCondition);
+    const auto* before = api::findCondition(app.status.conditions, kCircuitCondition);
     if (before == nullptr) {
         return std::nullopt;
     }
@@ -78,7 +80,7 @@ std::optional<ExtraCondition> circuit(const ScalableApp& app, const Observed& ob
 }
 
 void tellOfCircuit(const ScalableApp& app, const ExtraCondition& now, TierState& out) {
-    const auto* before = api::findCondition(app.conditions, kCircuitCondition);
+    const auto* before = api::findCondition(app.status.conditions, kCircuitCondition);
     bool was = before != nullptr && before->status == api::kTrue;
     if (was != now.value && !now.unknown) {
         out.events.push_back({.warning = now.value,
@@ -107,10 +109,11 @@ TierState balancerState(const ScalableApp& app, const Observed& observed) {
     }
     out.cause = rootCause(workload);
     out.settled = out.doing.empty();
-    out.summary = {{"replicas", countAt(workload.deployment, "/status/replicas")},
-                   {"ready", ready},
-                   {"summary", std::to_string(ready) + "/" + std::to_string(wanted)},
-                   {"entry", isEntry ? "LoadBalancer" : "Web"}};
+    out.summary.loadBalancer = api::LoadBalancerStatus{
+        .replicas = countAt(workload.deployment, "/status/replicas"),
+        .ready = ready,
+        .summary = std::format("{}/{}", ready, wanted),
+        .entry = isEntry ? api::BalancerEntry::LoadBalancer : api::BalancerEntry::Web};
     out.singlePoints = sharedPlaces(kBalancerTier, readyPodsOf(children));
     if (auto state = circuit(app, observed)) {
         tellOfCircuit(app, *state, out);
@@ -128,19 +131,18 @@ TierState balancerState(const ScalableApp& app, const Observed& observed) {
 
 // Only where there is a tier of its own.
 std::optional<Hop> balancerHop(const HopEvidence& seen) {
-    if (base::at(seen.app, "/status/loadBalancer") == nullptr) {
+    const auto& status = seen.status.loadBalancer;
+    if (!status) {
         return std::nullopt;
     }
-    bool entry = base::stringAt(seen.app, "/status/loadBalancer/entry") == "LoadBalancer";
-    auto ready = base::intAt(seen.app, "/status/loadBalancer/ready").value_or(0);
+    const bool entry = status->entry == api::BalancerEntry::LoadBalancer;
     Hop hop{
         .name = "load balancer",
-        .detail = base::stringAt(seen.app, "/status/loadBalancer/summary").value_or("0") +
-                  " ready, " +
-                  base::stringAt(seen.app, "/spec/loadBalancer/algorithm").value_or("RoundRobin") +
-                  (entry ? "" : ", requests bypass it"),
-        .works = ready > 0 && entry};
-    const auto* circuit = api::findCondition(seen.conditions, kCircuitCondition);
+        .detail = std::format("{} ready, {}{}", status->summary.empty() ? "0" : status->summary,
+                              base::textAt(seen.app, "/spec/loadBalancer/algorithm", "RoundRobin"),
+                              entry ? "" : ", requests bypass it"),
+        .works = status->ready > 0 && entry};
+    const auto* circuit = api::findCondition(seen.status.conditions, kCircuitCondition);
     if (circuit != nullptr) {
         bool open = circuit->status == api::kTrue;
         const char* shut = circuit->status == api::kUnknown ? "not known" : "closed";

@@ -24,7 +24,7 @@ TierState maintenanceState(const api::ScalableApp& app, const Observed& observed
     out.progress = out.settled
                        ? "visitors get the maintenance page, and workers and jobs are stopped"
                        : "waiting for " + waitsFor;
-    out.summary = {{"inForce", out.settled}};
+    out.summary.maintenance = api::MaintenanceStatus{.inForce = out.settled};
     for (const auto& worker : app.workers) {
         if (worker.scaling.external && !worker.http) {
             out.warnings.push_back(
@@ -34,7 +34,7 @@ TierState maintenanceState(const api::ScalableApp& app, const Observed& observed
                             "its autoscaler and scale it to 0"});
         }
     }
-    const auto* before = api::findCondition(app.conditions, kMaintenanceCondition);
+    const auto* before = api::findCondition(app.status.conditions, kMaintenanceCondition);
     if (out.settled && (before == nullptr || before->status != api::kTrue)) {
         out.events.push_back({.reason = "MaintenanceStarted",
                               .action = "Maintain",

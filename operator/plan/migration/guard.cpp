@@ -1,6 +1,8 @@
 #include "plan/migration/guard.h"
 
 #include <algorithm>
+#include <ranges>
+#include <string_view>
 #include <utility>
 
 #include "base/text.h"
@@ -14,6 +16,7 @@
 #include "plan/migration/shards.h"
 #include "plan/release/candidate.h"
 #include "plan/release/migrated.h"
+#include "plan/release/stored.h"
 
 namespace plan {
 namespace {
@@ -70,26 +73,22 @@ bool jobIsDue(const ScalableApp& app, const Observed& observed) {
            migrationMayStart(app, observed);
 }
 
-void enterStep(GuardRecord& record, GuardStep step, base::WallTime now) {
+void enterStep(GuardStatus& record, GuardStep step, base::WallTime now) {
     if (record.step != step) {
         record.step = step;
         record.since = now;
     }
 }
 
+// Returns the items of a GuardTag's `unenforced`, which is a list with the separator "; ".
 std::vector<std::string> causesInLine(const std::string& line) {
-    std::vector<std::string> out;
-    for (size_t begin = 0; begin < line.size();) {
-        const auto end = std::min(line.find("; ", begin), line.size());
-        out.push_back(line.substr(begin, end - begin));
-        begin = end + 2;
-    }
-    return out;
+    return line | std::views::split(std::string_view("; ")) |
+           std::ranges::to<std::vector<std::string>>();
 }
 
 // Adds the reasons why the guard was incomplete, without duplicates. A primary repeats its earlier
 // reasons when it adds one, and several primaries may report the same.
-void addUnenforced(GuardRecord& record, const std::string& causes) {
+void addUnenforced(GuardStatus& record, const std::string& causes) {
     for (const auto& cause : causesInLine(base::oneLine(causes))) {
         if (!record.unenforced.contains(cause)) {
             record.unenforced.append(record.unenforced.empty() ? "" : "; ").append(cause);
@@ -104,13 +103,14 @@ void addUnenforced(GuardRecord& record, const std::string& causes) {
 void forgetUncheckedStatements(Primaries& primaries) {
     for (auto& [cluster, tags] : primaries) {
         if (tags && tags->guard) {
-            auto& causes = tags->guard->unenforced;
-            causes = tags->guard->bypassed ? causes.substr(0, causes.find("; ")) : "";
+            const auto causes = causesInLine(tags->guard->unenforced);
+            tags->guard->unenforced =
+                tags->guard->bypassed && !causes.empty() ? causes.front() : "";
         }
     }
 }
 
-void collectFindings(const Primaries& primaries, GuardRecord& record) {
+void collectFindings(const Primaries& primaries, GuardStatus& record) {
     for (const auto& [cluster, tags] : primaries) {
         const auto* tag = tagOfRun(tags, record.run);
         if (tag == nullptr) {
@@ -130,7 +130,7 @@ void collectFindings(const Primaries& primaries, GuardRecord& record) {
                 record.breaksPrevious || (one.accepted && one.reason == kMigrationBreaksRelease);
             const auto ofRun = std::ranges::count(record.findings, record.run, &GuardFinding::run);
             if (isReasonOfGuard(one.reason) && std::cmp_less(ofRun, kMostGuardFindings) &&
-                std::ranges::find(record.findings, finding) == record.findings.end()) {
+                !std::ranges::contains(record.findings, finding)) {
                 record.findings.insert(record.findings.begin(), finding);
             }
         }
@@ -138,7 +138,7 @@ void collectFindings(const Primaries& primaries, GuardRecord& record) {
     record.findings.resize(std::min(record.findings.size(), kMostGuardFindings));
 }
 
-void noteBasis(const ScalableApp& app, const Primaries& primaries, GuardRecord& record) {
+void noteBasis(const ScalableApp& app, const Primaries& primaries, GuardStatus& record) {
     std::optional<int64_t> shortest;
     for (const auto& [cluster, tags] : primaries) {
         if (const auto* tag = tagOfRun(tags, record.run)) {
@@ -157,8 +157,9 @@ void noteBasis(const ScalableApp& app, const Primaries& primaries, GuardRecord& 
     }
 }
 
-GuardRecord begun(const ScalableApp& app, const Observed& observed, const GuardRecord& before) {
-    GuardRecord out{.job = migrationName(app),
+GuardStatus newGuardRecord(const ScalableApp& app, const Observed& observed,
+                           const GuardStatus& before) {
+    GuardStatus out{.job = migrationName(app),
                     .step = GuardStep::Done,
                     .since = observed.now,
                     .unenforced = whyUnguarded(app),
@@ -175,7 +176,7 @@ GuardRecord begun(const ScalableApp& app, const Observed& observed, const GuardR
 }
 
 void followArmed(const ScalableApp& app, const Observed& observed, const Primaries& primaries,
-                 GuardRecord& record) {
+                 GuardStatus& record) {
     const auto unguarded = whyUnguarded(app);
     if (record.step == GuardStep::Running) {
         addUnenforced(record, unguarded);
@@ -196,7 +197,7 @@ void followArmed(const ScalableApp& app, const Observed& observed, const Primari
 }
 
 void followDisarming(const ScalableApp& app, const Observed& observed, const Primaries& primaries,
-                     GuardRecord& record) {
+                     GuardStatus& record) {
     const bool allDisarmed = std::ranges::all_of(primaries, [](const auto& one) {
         return one.second && one.second->guard && one.second->guard->step == "Disarmed";
     });
@@ -237,7 +238,7 @@ std::string releaseOfJob(const ScalableApp& app, const Json& job) {
     return own.substr(0, own.rfind('-')) + name.substr(std::min(name.rfind('-'), name.size()));
 }
 
-GuardRecord recordInJobs(const ScalableApp& app, const Observed& observed) {
+GuardStatus recordInJobs(const ScalableApp& app, const Observed& observed) {
     auto jobs = jobsOf(observed, kMigrationTier);
     std::erase_if(jobs, [&](const Json* job) {
         return guardRunOf(*job).empty() ||
@@ -253,7 +254,7 @@ GuardRecord recordInJobs(const ScalableApp& app, const Observed& observed) {
     for (const auto* job : jobs) {
         const auto verdict = base::parseJson(annotationOf(*job, kVerdictAnnotation));
         if (!runs && verdict && guardRunOf(*job) == guardRunOf(newest)) {
-            return guardRecordIn(*verdict);
+            return api::fromJson<GuardStatus>(*verdict);
         }
     }
     return {.job = releaseOfJob(app, newest),
@@ -271,7 +272,7 @@ bool isAccepted(const ScalableApp& app) {
 
 Primaries tagsOfPrimaries(const ScalableApp& app, const Observed& observed) {
     Primaries out{{0, std::nullopt}};
-    for (const auto& shard : app.remembered.sharding.map) {
+    for (const auto& shard : app.status.sharding->shards) {
         out.try_emplace(app.database->sharding ? shard.cluster.value_or(0) : 0);
     }
     for (auto& [cluster, tags] : out) {
@@ -280,15 +281,15 @@ Primaries tagsOfPrimaries(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
-GuardRecord nextGuardRecord(const ScalableApp& app, const Observed& observed) {
+GuardStatus nextGuardRecord(const ScalableApp& app, const Observed& observed) {
     auto out = guardRecordOf(app);
     if (!app.database || (!out.isUnderWay() && !app.migration->guard)) {
-        return out.breaksPrevious && out.step == GuardStep::Done ? out : GuardRecord{};
+        return out.breaksPrevious && out.step == GuardStep::Done ? out : GuardStatus{};
     }
     if (!out.isUnderWay()) {
         const bool begins = app.management == api::Management::Manage &&
                             unfinishedMigration(observed) == nullptr && jobIsDue(app, observed);
-        return begins ? begun(app, observed, out) : out;
+        return begins ? newGuardRecord(app, observed, out) : out;
     }
     auto primaries = tagsOfPrimaries(app, observed);
     if (!previousReleaseServes(app) && liveWebDeployments(observed).empty()) {
@@ -337,23 +338,29 @@ void recordVerdict(const ScalableApp& app, const Observed& observed, TierIntents
                                  endedAs(*job, "Complete") != nullptr;
         if (guardRunOf(*job) == record.run && !isDoneShard &&
             annotationOf(*job, kVerdictAnnotation).empty()) {
+            const auto verdict =
+                withKeyOrder(api::toJson(record),
+                             {"job", "step", "since", "statements", "unchecked", "periodSeconds"});
             out.annotations.push_back(
-                annotationPatch(*job, kVerdictAnnotation, base::dumpJson(statusOfGuard(record))));
+                annotationPatch(*job, kVerdictAnnotation, base::dumpJson(verdict)));
         }
     }
 }
 
-void recoverGuard(const ScalableApp& app, const Observed& observed, api::Remembered& out) {
+void recoverGuard(const ScalableApp& app, const Observed& observed, api::AppStatus& out) {
     const auto before = guardRecordOf(app);
     if (!app.migration || !app.database || before.isUnderWay() ||
         before.job == migrationName(app)) {
         return;
     }
     const auto found = recordInJobs(app, observed);
-    const bool counts =
-        found.step == GuardStep::Running ||
-        (found.step != GuardStep::None && (app.migration->guard || found.breaksPrevious));
-    out.migration.guard = counts ? statusOfGuard(found) : Json::object();
+    const bool counts = found.step == GuardStep::Running ||
+                        (found.step && (app.migration->guard || found.breaksPrevious));
+    if (counts) {
+        out.migration.edit().guard = found;
+    } else if (out.migration) {
+        out.migration.edit().guard.reset();
+    }
 }
 
 }  // namespace plan

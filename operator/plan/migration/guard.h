@@ -26,7 +26,7 @@ bool isAccepted(const api::ScalableApp& app);
 std::map<int64_t, std::optional<contract::Tags>> tagsOfPrimaries(const api::ScalableApp& app,
                                                                  const Observed& observed);
 
-GuardRecord nextGuardRecord(const api::ScalableApp& app, const Observed& observed);
+GuardStatus nextGuardRecord(const api::ScalableApp& app, const Observed& observed);
 
 // Returns the guard's run id for a new Job, or an empty string for an unguarded Job. Returns
 // nullopt if no Job may be created now.
@@ -36,6 +36,6 @@ std::optional<std::string> runForNewJob(const api::ScalableApp& app, const Obser
 void recordVerdict(const api::ScalableApp& app, const Observed& observed, TierIntents& out);
 
 // Implements Tier::recover: rebuilds the guard's record for the spec's release from its Jobs.
-void recoverGuard(const api::ScalableApp& app, const Observed& observed, api::Remembered& out);
+void recoverGuard(const api::ScalableApp& app, const Observed& observed, api::AppStatus& out);
 
 }  // namespace plan

@@ -41,7 +41,7 @@ std::string runningRelease(const Observed& observed, const std::string& before) 
 // Returns whether canary pods may use the database. This is true even before the first pod exists,
 // because the database members learn of the canary seconds later.
 bool canaryMaySendStatements(const api::ScalableApp& app, const Observed& observed) {
-    return base::viewAt(app.remembered.canary, "/step") == canary_step::kStarting ||
+    return app.status.canary->step == api::CanaryStep::Starting ||
            std::ranges::any_of(observed.children, [](const base::Json& child) {
                return base::viewAt(child, "/kind") == "Pod" && isActivePod(child) &&
                       tierIn(tierOf(child)) == kCanaryTier;

@@ -1,6 +1,7 @@
 #include "plan/migration/guard_state.h"
 
 #include <algorithm>
+#include <format>
 
 #include "base/text.h"
 #include "plan/common/requeue.h"
@@ -18,8 +19,6 @@ using base::Json;
 // seconds for the primaries' responses to be read.
 constexpr std::chrono::seconds kBetweenGuardSteps{1};
 constexpr size_t kLongestObstacle = 200;
-// must match DEADLOCK in patroni/guard/locks.py
-constexpr const char* kDeadlock = "it was in a deadlock";
 
 std::string periodText(int64_t seconds) {
     constexpr int64_t kMinute = 60;
@@ -35,18 +34,17 @@ std::string periodText(int64_t seconds) {
 }
 
 // Returns a text such as "212 statements seen in 3 h, 4 unchecked".
-std::string basisText(const GuardRecord& record) {
-    return std::to_string(record.statements) +
-           (record.statements == 1 ? " statement" : " statements") + " seen in " +
-           periodText(record.periodSeconds) + ", " + std::to_string(record.unchecked) +
-           " unchecked";
+std::string basisText(const GuardStatus& record) {
+    return std::format("{} statement{} seen in {}, {} unchecked", record.statements,
+                       record.statements == 1 ? "" : "s", periodText(record.periodSeconds),
+                       record.unchecked);
 }
 
 std::string findingText(const GuardFinding& finding) {
     return (finding.database == "app" ? "" : "in " + finding.database + ", ") + finding.message;
 }
 
-std::string stepText(const ScalableApp& app, const Observed& observed, const GuardRecord& record) {
+std::string stepText(const ScalableApp& app, const Observed& observed, const GuardStatus& record) {
     if (record.step == GuardStep::Running) {
         return "is guarded, with " + basisText(record);
     }
@@ -63,7 +61,7 @@ std::string stepText(const ScalableApp& app, const Observed& observed, const Gua
     return "waits for the database to set up the guard";
 }
 
-void warnOfGuard(const GuardRecord& record, bool isMigrated, TierState& out) {
+void warnOfGuard(const GuardStatus& record, bool isMigrated, TierState& out) {
     if (!record.unenforced.empty()) {
         out.warnings.push_back(
             {.reason = "PartiallyEnforced", .message = "`migration.guard`: " + record.unenforced});
@@ -88,9 +86,9 @@ void warnOfGuard(const GuardRecord& record, bool isMigrated, TierState& out) {
 
 }  // namespace
 
-void explainByGuard(const ScalableApp& app, const GuardRecord& record, const Json& job,
+void explainByGuard(const ScalableApp& app, const GuardStatus& record, const Json& job,
                     Cause& cause) {
-    const auto* stop = record.stopOf(job);
+    const auto* stop = stopOf(record, job);
     if (stop == nullptr) {
         const auto earlier = std::ranges::find(record.findings, false, &GuardFinding::accepted);
         if (earlier != record.findings.end() && earlier->run != guardRunOf(job)) {
@@ -111,22 +109,21 @@ void explainByGuard(const ScalableApp& app, const GuardRecord& record, const Jso
         cause.detail = "the guard ended it: " + findingText(*stop) +
                        "; shorten its locks, raise `migration.guard.maxBlockSeconds`, or " + accept;
     } else {
-        const char* first = stop->message.starts_with(kDeadlock)
-                                ? "wait until there is less traffic"
-                                : "end that transaction";
+        const char* first =
+            isDeadlock(*stop) ? "wait until there is less traffic" : "end that transaction";
         cause.detail = "the guard ended it, and no retry is left: " + findingText(*stop) + "; " +
                        first + ", then: kubectl delete job -n " + app.namespace_ + " " +
                        cause.subject;
     }
 }
 
-void tellOfGuard(const ScalableApp& app, const Observed& observed, TierState& out) {
+void reportMigrationGuard(const ScalableApp& app, const Observed& observed, TierState& out) {
     const auto before = guardRecordOf(app);
     const auto record = nextGuardRecord(app, observed);
-    if (record.step == GuardStep::None) {
+    if (!record.step) {
         return;
     }
-    out.summary["guard"] = statusOfGuard(record);
+    out.summary.migration.edit().guard = record;
     // The plan is repeated soon, because only the next plan acts on a new step.
     if (record.step != before.step ||
         (record.isUnderWay() &&
@@ -134,7 +131,7 @@ void tellOfGuard(const ScalableApp& app, const Observed& observed, TierState& ou
         sooner(out.requeueAfter, kBetweenGuardSteps);
     }
     for (const auto& finding : record.findings) {
-        if (std::ranges::find(before.findings, finding) == before.findings.end()) {
+        if (!std::ranges::contains(before.findings, finding)) {
             out.events.push_back({.warning = true,
                                   .reason = finding.reason,
                                   .action = "Release",
@@ -147,9 +144,9 @@ void tellOfGuard(const ScalableApp& app, const Observed& observed, TierState& ou
     if (record.isUnderWay()) {
         const auto text = stepText(app, observed, record);
         reportObserved(app,
-                       {.kind = "Migration",
+                       {.kind = OperationKind::Migration,
                         .set = databaseName(app),
-                        .step = nameOfStep(record.step),
+                        .step = api::word(record.step),
                         .message = record.job + " " + text},
                        observed.now, out);
         // Show the guard's step. Otherwise the status would say that the migration waits for the

@@ -7,10 +7,10 @@
 namespace plan {
 
 // Adds to the cause of a failed Job what the guard did to it, or to an earlier attempt.
-void explainByGuard(const api::ScalableApp& app, const GuardRecord& record, const base::Json& job,
+void explainByGuard(const api::ScalableApp& app, const GuardStatus& record, const base::Json& job,
                     Cause& cause);
 
 // Adds the guard's next record, step, warnings and events to the state of the migration tier.
-void tellOfGuard(const api::ScalableApp& app, const Observed& observed, TierState& out);
+void reportMigrationGuard(const api::ScalableApp& app, const Observed& observed, TierState& out);
 
 }  // namespace plan

@@ -171,11 +171,11 @@ TierIntents migrationIntents(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
-void recoverMigration(const ScalableApp& app, const Observed& observed, api::Remembered& out) {
+void recoverMigration(const ScalableApp& app, const Observed& observed, api::AppStatus& out) {
     recoverGuard(app, observed, out);
     // As in a second region, the database has the result although there is no Job.
     if (returnsToMigratedRelease(app, observed)) {
-        out.region.migrated = migrationName(app);
+        out.migration.edit().returnedTo = migrationName(app);
     }
 }
 

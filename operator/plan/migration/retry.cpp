@@ -2,8 +2,8 @@
 
 #include <algorithm>
 #include <array>
-#include <cstdlib>
 
+#include "base/decimal.h"
 #include "plan/backup/repository.h"
 #include "plan/common/annotations.h"
 #include "plan/common/job_runs.h"
@@ -56,8 +56,8 @@ bool serverWasAway(const ScalableApp& app, const Json& job, base::WallTime faile
     if (!base::parseTime(textAt(job, "/metadata/creationTimestamp"), created)) {
         return false;
     }
-    return std::any_of(tiers().begin(), tiers().end(), [&](const Tier& tier) {
-        const auto* condition = api::findCondition(app.conditions, tier.condition);
+    return std::ranges::any_of(tiers(), [&](const Tier& tier) {
+        const auto* condition = api::findCondition(app.status.conditions, tier.condition);
         base::WallTime changed;
         return tier.bindings != nullptr && condition != nullptr &&
                base::parseTime(condition->lastTransitionTime, changed) && changed > created &&
@@ -85,19 +85,18 @@ bool migrationMayStart(const ScalableApp& app, const Observed& observed) {
 
 std::optional<int64_t> retriesBefore(const Json& job) {
     auto note = annotationOf(job, kRetriesAnnotation);
-    return note.empty() ? std::nullopt
-                        : std::optional<int64_t>(std::strtoll(note.c_str(), nullptr, 10));
+    return note.empty() ? std::nullopt : std::optional(base::leadingNumber(note).value_or(0));
 }
 
 int64_t retriesSoFar(const ScalableApp& app) {
     // The count restarts after a final failure, because only a user can start the migration again.
-    const auto* migrated = api::findCondition(app.conditions, "Migrated");
-    if (app.remembered.migration.job != migrationName(app) ||
+    const auto* migrated = api::findCondition(app.status.conditions, "Migrated");
+    if (app.status.migration->job != migrationName(app) ||
         (migrated != nullptr &&
          (migrated->reason == "MigrationFailed" || isReasonOfGuard(migrated->reason)))) {
         return 0;
     }
-    return app.remembered.migration.retries;
+    return app.status.migration->retries;
 }
 
 std::optional<base::WallTime> retryTime(const ScalableApp& app, const Json& job,
@@ -111,8 +110,8 @@ std::optional<base::WallTime> retryTime(const ScalableApp& app, const Json& job,
     // The guard's verdict is checked first, because a session that the guard ended also logs a lost
     // connection.
     const auto guard = guardRecordOf(app);
-    const auto* stop = guard.stopOf(job);
-    if (guard.awaitsVerdict(job) || (stop != nullptr && stop->reason != kMigrationBlocked)) {
+    const auto* stop = stopOf(guard, job);
+    if (awaitsVerdict(guard, job) || (stop != nullptr && stop->reason != kMigrationBlocked)) {
         return std::nullopt;
     }
     // A recorded decision to retry stays valid, because its evidence disappears with the pod or

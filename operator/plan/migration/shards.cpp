@@ -34,7 +34,7 @@ std::string shardJobName(const ScalableApp& app, int64_t shard) {
 }
 
 bool awaitsShardMap(const ScalableApp& app) {
-    return isSharded(app) && app.remembered.sharding.map.empty();
+    return isSharded(app) && app.status.sharding->shards.empty();
 }
 
 std::vector<ShardRun> shardRuns(const ScalableApp& app, const Observed& observed) {
@@ -43,7 +43,7 @@ std::vector<ShardRun> shardRuns(const ScalableApp& app, const Observed& observed
         return out;
     }
     int64_t number = 0;
-    for (const auto& one : app.remembered.sharding.map) {
+    for (const auto& one : app.status.sharding->shards) {
         if (isShard(one.name) && one.cluster && !one.inApp) {
             const auto name = shardJobName(app, number);
             out.push_back({.shard = number, .name = name, .job = findChild(observed, "Job", name)});

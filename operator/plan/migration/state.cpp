@@ -24,7 +24,7 @@ using base::textAt;
 
 // The lines outlive the pod, and the Job while it is replaced for a retry.
 std::vector<std::string> keptLogLines(const ScalableApp& app) {
-    const auto& before = app.remembered.migration;
+    const auto& before = *app.status.migration;
     return before.job == migrationName(app) ? before.lastLogLines : std::vector<std::string>();
 }
 
@@ -48,7 +48,7 @@ void tellFailure(const ScalableApp& app, const Json& job, const Observed& observ
     auto pods = podsOfJob(job, observed);
     const auto* failed = endedAs(job, "Failed");
     auto lines = pods.empty() ? keptLogLines(app) : lastLogLines(app, pods);
-    out.summary["lastLogLines"] = lines;
+    out.summary.migration.edit().lastLogLines = lines;
     std::string end = ranOutOfTime(job, pods)
                           ? "it took longer than `migration.timeoutSeconds` (" +
                                 std::to_string(app.migration->timeoutSeconds) + ")"
@@ -61,14 +61,14 @@ void tellFailure(const ScalableApp& app, const Json& job, const Observed& observ
         end += std::string("; the database had no free connection slot: ") + kMoreConnectionsRemedy;
     }
     const auto guard = guardRecordOf(app);
-    if (guard.awaitsVerdict(job)) {
+    if (awaitsVerdict(guard, job)) {
         out.progress = "has failed, and waits for the guard to say whether it was stopped: " + end;
         return;
     }
-    const auto* stop = guard.stopOf(job);
+    const auto* stop = stopOf(guard, job);
     if (retryTime(app, job, observed)) {
         auto retry = retriesBefore(job).value_or(0) + 1;
-        out.summary["retries"] = retry;
+        out.summary.migration.edit().retries = retry;
         const auto again = " and will run again (retry " + std::to_string(retry) + " of " +
                            std::to_string(kMaxMigrationRetries) + "): ";
         out.doing = stop == nullptr ? "WaitingForServers" : "RetryingMigration";
@@ -92,7 +92,7 @@ void tellFailure(const ScalableApp& app, const Json& job, const Observed& observ
 
 void tellProgress(const ScalableApp& app, const Json& job, const Observed& observed,
                   TierState& out) {
-    out.summary["retries"] = retriesBefore(job).value_or(0);
+    out.summary.migration.edit().retries = retriesBefore(job).value_or(0);
     out.doing = "Migrating";
     out.progress = "runs for " + app.web.image;
     if (endedAs(job, "Complete") != nullptr) {
@@ -100,7 +100,7 @@ void tellProgress(const ScalableApp& app, const Json& job, const Observed& obser
         out.settled = true;
         out.doing.clear();
         out.progress = "done for " + app.web.image;
-        out.summary.erase("lastLogLines");
+        out.summary.migration.edit().lastLogLines.clear();
     } else if (endedAs(job, "Failed") != nullptr ||
                failedContainer(podsOfJob(job, observed), false) != nullptr) {
         // The Job says so only when the sidecars have ended, too.
@@ -119,7 +119,7 @@ bool tellOfShards(const ScalableApp& app, const Observed& observed, TierState& o
     }
     const auto done = std::to_string(std::ranges::count_if(runs, &ShardRun::isDone)) + "/" +
                       std::to_string(runs.size());
-    out.summary["shards"] = done;
+    out.summary.migration.edit().shards = done;
     auto told =
         std::ranges::find_if(runs, [&](const auto& run) { return run.hasFailed(observed); });
     if (told == runs.end()) {
@@ -130,7 +130,8 @@ bool tellOfShards(const ScalableApp& app, const Observed& observed, TierState& o
         return false;
     }
     tellProgress(app, *told->job, observed, out);
-    out.summary["retries"] = std::max(out.summary["retries"].get<int64_t>(), retriesSoFar(app));
+    out.summary.migration.edit().retries =
+        std::max(out.summary.migration->retries, retriesSoFar(app));
     out.progress = shardName(told->shard) + " " + out.progress + "; " + done + " shards are done";
     if (out.cause) {
         out.cause->part = shardName(told->shard);
@@ -147,7 +148,7 @@ void tellOfRelease(const ScalableApp& app, const Observed& observed, TierState& 
         out.serving = true;
         out.settled = true;
         out.progress = "done for " + app.web.image;
-        out.summary.erase("lastLogLines");
+        out.summary.migration.edit().lastLogLines.clear();
     } else if (!writesHere(app)) {
         out.doing = "WaitingForPrimaryRegion";
         out.progress = "waits for the primary region to migrate for " + app.web.image;
@@ -157,7 +158,7 @@ void tellOfRelease(const ScalableApp& app, const Observed& observed, TierState& 
         out.doing = "WaitingForEarlierMigration";
         out.progress = waitsFor(app, *earlier);
         out.hasOwnTimeout = textAt(*earlier, "/kind") == "Job";
-    } else if (app.remembered.sharding.migrationWaits) {
+    } else if (app.status.sharding->migrationWaits) {
         out.doing = "WaitingForSplit";
         out.progress =
             "waits for the split of the database to end; to migrate first, set "
@@ -169,7 +170,7 @@ void tellOfRelease(const ScalableApp& app, const Observed& observed, TierState& 
         out.doing = "EnteringMaintenance";
         out.progress = "waits until the maintenance is in force";
     } else {
-        const auto& moving = app.remembered.sharding.moving;
+        const auto& moving = app.status.sharding->move->name;
         out.doing = "WaitingForServers";
         out.progress = moving.empty() ? "waits for the servers that the application is bound to"
                                       : "waits for the move of " + moving;
@@ -179,24 +180,17 @@ void tellOfRelease(const ScalableApp& app, const Observed& observed, TierState& 
 }  // namespace
 
 TierState migrationState(const ScalableApp& app, const Observed& observed) {
-    auto name = migrationName(app);
     TierState out;
-    out.summary = {
-        {"job", name}, {"retries", retriesSoFar(app)}, {"lastLogLines", keptLogLines(app)}};
+    out.summary.migration = api::MigrationStatus{
+        .job = migrationName(app), .retries = retriesSoFar(app), .lastLogLines = keptLogLines(app)};
     if (!tellOfShards(app, observed, out)) {
         tellOfRelease(app, observed, out);
     }
-    tellOfGuard(app, observed, out);
-    const auto* before = api::findCondition(app.conditions, "Migrated");
+    reportMigrationGuard(app, observed, out);
+    const auto* before = api::findCondition(app.status.conditions, "Migrated");
     if (out.serving && before != nullptr && before->status != api::kTrue) {
         out.events.push_back(
             {.reason = "Migrated", .action = "Release", .note = "migration: " + out.progress});
-    }
-    if (out.summary["retries"] == 0) {
-        out.summary.erase("retries");
-    }
-    if (base::arrayAt(out.summary, "/lastLogLines").empty()) {
-        out.summary.erase("lastLogLines");
     }
     return out;
 }

@@ -115,7 +115,7 @@ void replaceSecret(Json& podTemplate, const std::string& from, const std::string
 void bypassPoolers(const api::ScalableApp& app, Json& podTemplate) {
     // The spec may refer to a new pooler before the bindings do.
     auto pooled = app;
-    pooled.remembered.poolerBound = true;
+    pooled.status.pooler.edit().bound = true;
     for (const auto& tier : tiers()) {
         if (tier.bindings == nullptr || !tier.wanted(app)) {
             continue;

@@ -7,7 +7,7 @@ namespace plan {
 
 // Removes the tag from an image name that also has a digest. The digest alone decides what runs, so
 // a new tag for the same digest would restart every pod for nothing.
-inline std::string withoutIdleTag(const std::string& image) {
+inline std::string withoutRedundantTag(const std::string& image) {
     size_t digest = image.find('@');
     size_t tag = image.rfind(':', digest);
     size_t path = image.rfind('/', digest);

@@ -110,7 +110,7 @@ void dropIdleTags(Json& pod) {
         for (size_t i = 0; found != pod["spec"].end() && i < found->size(); ++i) {
             auto image = (*found)[i].find("image");
             if (image != (*found)[i].end() && image->is_string()) {
-                *image = withoutIdleTag(image->get<std::string>());
+                *image = withoutRedundantTag(image->get<std::string>());
             }
         }
     }
@@ -150,12 +150,7 @@ Json lockedContainer() {
 }
 
 Cause invalidPatch(const std::string& problem, const std::string& part) {
-    return {.reason = "InvalidPatch",
-            .part = part,
-            .subject = "",
-            .detail = problem,
-            .since = "",
-            .needsHelp = true};
+    return {.reason = "InvalidPatch", .part = part, .detail = problem, .needsHelp = true};
 }
 
 Json zoneAffinity(const std::vector<std::string>& zones) {

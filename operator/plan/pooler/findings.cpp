@@ -19,14 +19,14 @@ constexpr const char* kPoolerFindingsPoll = "pooler/findings";
 
 // Returns the comma-separated names of the pooler pods that report this finding.
 std::string poolersReporting(const char* finding, const Observed& observed) {
-    std::string out;
+    std::vector<std::string> pods;
     for (const auto& [pod, answer] : answersTo(observed, kPoolerFindingsPoll)) {
         const auto body = base::parseJson(answer->body);
         if (body && base::boolAt(*body, finding) == true) {
-            out += (out.empty() ? "" : ", ") + pod;
+            pods.push_back(pod);
         }
     }
-    return out;
+    return base::join(pods, ", ");
 }
 
 void addPoolerFaults(const Observed& observed, std::vector<Warning>& out) {
@@ -74,10 +74,10 @@ void addPooledSessionState(const api::ScalableApp& app, const Observed& observed
     if (poolerInForce(app, observed).mode != api::kTransactionMode) {
         return;
     }
-    std::string names;
-    for (const auto& name : erasedSessionState(app, observed) | std::views::take(kMostNames)) {
-        names += (names.empty() ? "" : ", ") + base::cutUtf8(base::oneLine(name), 63);
-    }
+    const auto erased = erasedSessionState(app, observed);
+    const auto names =
+        base::join(erased | std::views::take(kMostNames), ", ",
+                   [](const std::string& name) { return base::cutUtf8(base::oneLine(name), 63); });
     if (!names.empty()) {
         // Session mode is not suggested with sharding, because shards need transaction pooling.
         out.push_back(

@@ -1,6 +1,7 @@
 #include "plan/pooler/pooler.h"
 
 #include <algorithm>
+#include <format>
 
 #include "api/pod.h"
 #include "plan/common/annotations.h"
@@ -39,14 +40,12 @@ std::optional<Cause> poolProblem(const api::Database& database, const api::Poole
     }
     return Cause{
         .reason = "PoolTooLarge",
-        .subject = "",
         .detail =
             std::to_string(pooler.replicas) + " pods with `poolSize` " +
             std::to_string(pooler.poolSize) + " need more than the " + std::to_string(room) +
             " connections that the database has for them: lower `database.pooler.poolSize` to " +
             std::to_string(std::max<int64_t>(room / pooler.replicas, 1)) +
             ", or raise `max_connections` in `database.parameters`",
-        .since = "",
         .needsHelp = true};
 }
 
@@ -138,15 +137,14 @@ TierState poolerState(const ScalableApp& app, const Observed& observed) {
         !primaryTags(clusterOf(app), observed)) {
         out.cause.reset();
     }
-    out.summary = {{"replicas", countAt(workload.deployment, "/status/replicas")},
-                   {"ready", ready},
-                   {"summary", std::to_string(ready) + "/" + std::to_string(replicas)},
-                   {"bound", poolerIsBound(app) || ready > 0},
-                   {"mode", pooler.mode},
-                   {"poolSize", pooler.poolSize}};
-    if (keepsTransactionMode(app, observed)) {
-        out.summary["keepsMode"] = true;
-    }
+    out.summary.pooler =
+        api::PoolerStatus{.replicas = countAt(workload.deployment, "/status/replicas"),
+                          .ready = ready,
+                          .summary = std::format("{}/{}", ready, replicas),
+                          .bound = poolerIsBound(app) || ready > 0,
+                          .mode = api::parseWord<api::PoolMode>(pooler.mode),
+                          .poolSize = pooler.poolSize,
+                          .keepsMode = keepsTransactionMode(app, observed)};
     if (replicas > 1) {
         out.singlePoints = sharedPlaces(kPoolerTier, workload.readyPods);
     } else {
@@ -163,13 +161,13 @@ TierState poolerState(const ScalableApp& app, const Observed& observed) {
 // Recovers from the web pods whether they are bound to the pooler. A lost status has no timeline
 // until the members answer again, so the database would count as new and be bound at once to a
 // pooler that may not be ready.
-void recoverPooler(const ScalableApp& app, const Observed& observed, api::Remembered& out) {
+void recoverPooler(const ScalableApp& app, const Observed& observed, api::AppStatus& out) {
     if (!poolerWanted(app)) {
         return;
     }
     const auto bound = boundDatabaseSecret(observed);
-    if (hasLostStatus(app, observed) || (!out.poolerBound && !bound.empty())) {
-        out.poolerBound = bound == poolerName(app);
+    if (hasLostStatus(app, observed) || (!out.pooler->bound.has_value() && !bound.empty())) {
+        out.pooler.edit().bound = bound == poolerName(app);
     }
 }
 
@@ -184,8 +182,8 @@ void addPoolerSettings(const SettingsInput& given, DynamicSettings& out) {
     }
 }
 
-std::vector<TierRow> poolerRows(const base::Json& app) {
-    return rowIfReported(app, kPoolerTier, {.title = "Pooler", .engine = "PgBouncer"});
+std::vector<TierRow> poolerRows(const Json&, const api::AppStatus& status) {
+    return rowIfReported(status, kPoolerTier, {.title = "Pooler", .engine = "PgBouncer"});
 }
 
 }  // namespace

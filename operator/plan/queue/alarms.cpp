@@ -16,7 +16,7 @@ std::string podOf(const std::string& node) {
 }  // namespace
 
 std::vector<PodRequest> alarmPolls(const api::ScalableApp& app, const Observed& observed) {
-    const auto* broker = brokerToAsk(observed);
+    const auto* broker = brokerToPoll(observed);
     if (broker == nullptr) {
         return {};
     }
@@ -39,8 +39,7 @@ std::optional<Cause> alarmOf(const Observed& observed) {
                 .reason = disk ? "DiskAlarm" : "MemoryAlarm",
                 .subject = podOf(base::textAt(alarm, "/node")),
                 .detail = std::string("publishers are blocked: empty the queues, or raise ") +
-                          (disk ? "`queue.storage.sizeGiB`" : "`queue.resources.limits.memory`"),
-                .since = ""};
+                          (disk ? "`queue.storage.sizeGiB`" : "`queue.resources.limits.memory`")};
         }
     }
     return std::nullopt;

@@ -111,7 +111,7 @@ std::vector<const Json*> readyBrokers(const Observed& observed) {
     return out;
 }
 
-const Json* brokerToAsk(const Observed& observed) {
+const Json* brokerToPoll(const Observed& observed) {
     auto brokers = readyBrokers(observed);
     if (brokers.empty()) {
         return nullptr;
@@ -236,7 +236,7 @@ bool brokersAreSilent(const Observed& observed, std::chrono::seconds time) {
 }
 
 std::vector<PodRequest> clientPolls(const Observed& observed) {
-    const auto* broker = brokerToAsk(observed);
+    const auto* broker = brokerToPoll(observed);
     if (broker == nullptr) {
         return {};
     }

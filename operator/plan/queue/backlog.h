@@ -41,7 +41,7 @@ inline constexpr std::chrono::seconds kBrokerTurn{30};
 
 // Returns a ready broker, or null. The choice changes every kBrokerTurn, so that a broker on a lost
 // node is not polled for long.
-const base::Json* brokerToAsk(const Observed& observed);
+const base::Json* brokerToPoll(const Observed& observed);
 
 // Returns a request to a broker's management API.
 PodRequest managementRequest(const base::Json& broker, const std::string& id,

@@ -1,9 +1,9 @@
 #include "plan/queue/connections.h"
 
 #include <algorithm>
-#include <cstdlib>
 #include <string>
 
+#include "base/decimal.h"
 #include "plan/common/memory_limit.h"
 #include "plan/queue/backlog.h"
 #include "plan/queue/queue.h"
@@ -26,7 +26,7 @@ int64_t connectionsBelowAlarm(const api::Queue& queue) {
 // Returns whether the last status had a memory alarm. Connections can cause the alarm, so the
 // warning about them must continue during it.
 bool hadMemoryAlarm(const api::ScalableApp& app) {
-    const auto* before = api::findCondition(app.conditions, kQueueCondition);
+    const auto* before = api::findCondition(app.status.conditions, kQueueCondition);
     return before != nullptr && before->reason == "MemoryAlarm";
 }
 
@@ -40,7 +40,7 @@ bool brokersAreNearLimit(const PodAnswer& answer, int64_t room) {
 int64_t brokerConnectionLimit(const api::Queue& queue) {
     for (const auto& parameter : queue.parameters) {
         if (parameter.name == "connection_max") {
-            return std::strtoll(parameter.value.c_str(), nullptr, 10);
+            return base::leadingNumber(parameter.value).value_or(0);
         }
     }
     return kMostBrokerConnections;
@@ -62,7 +62,7 @@ int64_t safeBrokerConnections(const api::Queue& queue) {
 
 std::vector<PodRequest> brokerConnectionPolls(const api::ScalableApp& app,
                                               const Observed& observed) {
-    const auto* broker = brokerToAsk(observed);
+    const auto* broker = brokerToPoll(observed);
     if (broker == nullptr || !app.queue || !(wasDeclared(app) || hadMemoryAlarm(app))) {
         return {};
     }

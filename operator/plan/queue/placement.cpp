@@ -23,7 +23,7 @@ constexpr const char* kUncountedPath = "/metadata/labels/scalableapp.dev~1spread
 // Returns the constraints that spread brokers over zones and nodes. Brokers in one place fail
 // together, and their volumes keep them there, so a broker rather stays pending. Tainted nodes do
 // not count.
-Json apart(const ScalableApp& app) {
+Json brokerSpreadConstraints(const ScalableApp& app) {
     auto out = Json::array();
     const Json counted{{"matchLabels", selectorFor(app, kQueueTier)},
                        {"matchExpressions",
@@ -70,7 +70,7 @@ bool isKeptFromItsData(const Json& pod, const Observed& observed) {
 }  // namespace
 
 void placeBroker(const ScalableApp& app, Json& podSpec) {
-    podSpec["topologySpreadConstraints"] = apart(app);
+    podSpec["topologySpreadConstraints"] = brokerSpreadConstraints(app);
     if (!app.zones.empty()) {
         podSpec["affinity"] = inNamedZones(app);
     }

@@ -1,9 +1,11 @@
 #include "plan/queue/pods.h"
 
+#include <ranges>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "base/text.h"
 #include "plan/common/children.h"
 #include "plan/common/names.h"
 #include "plan/pod/pod_template.h"
@@ -48,11 +50,8 @@ std::vector<BrokerFile> filesOf(const ScalableApp& app) {
 }
 
 std::string peersOf(const ScalableApp& app) {
-    std::string out;
-    for (int64_t i = 0; i < app.queue->replicas; ++i) {
-        out += (out.empty() ? "" : " ") + brokerAt(app, i);
-    }
-    return out;
+    return base::join(std::views::iota(int64_t{0}, app.queue->replicas), " ",
+                      [&](int64_t number) { return brokerAt(app, number); });
 }
 
 Json script(const char* name) {
@@ -112,10 +111,10 @@ Json settingsVolume(const ScalableApp& app) {
     for (const char* key : {"cookie", "login", "user.conf"}) {
         secrets.push_back({{"key", key}, {"path", key}});
     }
-    constexpr int64_t kForTheGroup = 0440;
+    constexpr int64_t kGroupReadableMode = 0440;
     return {{"name", "settings"},
             {"projected",
-             {{"defaultMode", kForTheGroup},
+             {{"defaultMode", kGroupReadableMode},
               {"sources",
                Json::array({{{"downwardAPI", {{"items", items}}}},
                             {{"secret", {{"name", brokerName(app)}, {"items", secrets}}}}})}}}};

@@ -143,9 +143,9 @@ std::vector<Binding> queueBindings(const ScalableApp& app) {
              .addresses = {queueHost(app) + ":" + std::to_string(kAmqpPort)}}};
 }
 
-std::vector<TierRow> queueRows(const base::Json& app) {
+std::vector<TierRow> queueRows(const base::Json&, const api::AppStatus& status) {
     // The brokers have no primary, only a leader for each queue.
-    return rowIfReported(app, kQueueTier, {.title = "Queue", .engine = "RabbitMQ"});
+    return rowIfReported(status, kQueueTier, {.title = "Queue", .engine = "RabbitMQ"});
 }
 
 }  // namespace

@@ -1,5 +1,7 @@
 #include "plan/queue/state.h"
 
+#include <format>
+
 #include "plan/common/children.h"
 #include "plan/common/rollout.h"
 #include "plan/queue/alarms.h"
@@ -129,13 +131,12 @@ TierState queueState(const ScalableApp& app, const Observed& observed) {
     if (alarm && (!out.cause || out.cause->starting)) {
         out.cause = alarm;
     }
-    out.summary = {{"replicas", countAt(workload.deployment, "/status/replicas")},
-                   {"ready", ready},
-                   {"summary", std::to_string(ready) + "/" + std::to_string(wanted)}};
-    auto primary = leaderOf(observed, nameInBroker(app.queue->queues.front()));
-    if (!primary.empty()) {
-        out.summary["primary"] = primary;
-    }
+    const auto primary = leaderOf(observed, nameInBroker(app.queue->queues.front()));
+    out.summary.queue =
+        api::QueueStatus{.replicas = countAt(workload.deployment, "/status/replicas"),
+                         .ready = ready,
+                         .summary = std::format("{}/{}", ready, wanted),
+                         .primary = primary};
     out.sets.push_back(setStatus(set, view, primary));
     out.singlePoints = singlePoints(app, children);
     out.endpoints = {{kQueueTier, "amqp://" + queueHost(app)}};

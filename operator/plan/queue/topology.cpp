@@ -252,13 +252,13 @@ class Comparison {
 }  // namespace
 
 bool wasDeclared(const ScalableApp& app) {
-    const auto* before = api::findCondition(app.conditions, kQueueCondition);
+    const auto* before = api::findCondition(app.status.conditions, kQueueCondition);
     return before != nullptr && before->status == api::kTrue &&
            before->observedGeneration == app.generation;
 }
 
 std::vector<PodRequest> topologyPolls(const ScalableApp& app, const Observed& observed) {
-    const auto* broker = brokerToAsk(observed);
+    const auto* broker = brokerToPoll(observed);
     if (broker == nullptr) {
         return {};
     }

@@ -156,7 +156,6 @@ std::optional<Cause> upgradeProblem(const ScalableApp& app, const Observed& obse
     return Cause{.reason = "UnsupportedUpgrade",
                  .subject = app.queue->image,
                  .detail = step,
-                 .since = "",
                  .needsHelp = true};
 }
 
@@ -200,7 +199,7 @@ std::vector<PodRequest> versionPolls(const ScalableApp& app, const Observed& obs
                               "/api/overview?disable_stats=true&columns=rabbitmq_version"));
     }
     if (rolledOut) {
-        out.push_back(managementRequest(*brokerToAsk(observed), kFlagPoll,
+        out.push_back(managementRequest(*brokerToPoll(observed), kFlagPoll,
                                         "/api/feature-flags?columns=name,state,stability"));
     }
     return managementPolls(std::move(out), wasDeclared(app) && !justRolledOut);
@@ -227,8 +226,7 @@ std::optional<Cause> upgradeAwaitsFlags(const ScalableApp& app, const Observed& 
                  .subject = image,
                  .detail = "RabbitMQ " + wanted->text() + " needs every stable feature flag, and " +
                            (disabled ? base::oneLine(disabled->front()) + " is disabled"
-                                     : "they can be checked only when all brokers are ready"),
-                 .since = ""};
+                                     : "they can be checked only when all brokers are ready")};
 }
 
 std::vector<PodRequest> featureFlagCommands(const Observed& observed) {
@@ -244,7 +242,7 @@ std::vector<PodRequest> featureFlagCommands(const Observed& observed) {
     constexpr size_t kMostAtOnce = 16;
     for (size_t i = 0; i < std::min(disabled->size(), kMostAtOnce); ++i) {
         out.push_back(managementCommand(
-            *brokerToAsk(observed), "PUT",
+            *brokerToPoll(observed), "PUT",
             "/api/feature-flags/" + pathSegment((*disabled)[i]) + "/enable", Json::object()));
     }
     return out;

@@ -1,8 +1,5 @@
 #include "plan/recreate/record.h"
 
-#include <algorithm>
-#include <array>
-
 #include "plan/common/annotations.h"
 #include "plan/common/patches.h"
 #include "plan/release/stored.h"
@@ -12,14 +9,8 @@ namespace {
 
 constexpr const char* kRecreateAnnotation = "scalableapp.dev/recreate";
 constexpr const char* kRecreatePointer = "/metadata/annotations/scalableapp.dev~1recreate";
-constexpr std::array kRecreateStepNames{
-    "", "Pulling", "FinishingJobs", "StoppingWorkers", "StoppingWeb", "Migrating", "Starting"};
 
 }  // namespace
-
-const char* nameOf(api::RecreateStep step) {
-    return kRecreateStepNames.at(static_cast<size_t>(step));
-}
 
 RecreateRecord recreateRecordIn(const Observed& observed) {
     const auto* store = releaseStoreOf(observed);
@@ -27,12 +18,12 @@ RecreateRecord recreateRecordIn(const Observed& observed) {
     if (text.empty()) {
         return {};
     }
-    const auto stored = base::parseJson(text).valueOr(base::Json::object());
-    const auto* step = std::ranges::find(kRecreateStepNames, base::viewAt(stored, "/step"));
-    if (step == kRecreateStepNames.end()) {
+    const auto stored = base::parseJson(text).value_or(base::Json::object());
+    const auto step = api::parseWord<api::RecreateStep>(base::viewAt(stored, "/step"));
+    if (!step) {
         return {};
     }
-    RecreateRecord out{.step = static_cast<api::RecreateStep>(step - kRecreateStepNames.begin()),
+    RecreateRecord out{.step = step,
                        .programs = base::textAt(stored, "/programs"),
                        .stoppedAt = base::textAt(stored, "/stoppedAt"),
                        .hasRun = base::boolAt(stored, "/hasRun").value_or(false)};
@@ -50,9 +41,9 @@ std::optional<Patch> patchToRecord(const RecreateRecord& record, const Observed&
         return std::nullopt;
     }
     base::Json operation{{"op", "remove"}, {"path", kRecreatePointer}};
-    if (record.step != api::RecreateStep::None) {
+    if (record.step) {
         operation["op"] = "add";
-        operation["value"] = base::dumpJson({{"step", nameOf(record.step)},
+        operation["value"] = base::dumpJson({{"step", api::word(record.step)},
                                              {"programs", record.programs},
                                              {"stoppedAt", record.stoppedAt},
                                              {"hasRun", record.hasRun},

@@ -13,15 +13,13 @@
 namespace plan {
 
 struct RecreateRecord {
-    api::RecreateStep step = api::RecreateStep::None;
+    std::optional<api::RecreateStep> step = {};
     std::string programs = {};                    // the id of the programs whose images were pulled
     std::string stoppedAt = {};                   // RFC 3339
     bool hasRun = false;                          // whether a program has started since `stoppedAt`
     std::map<std::string, int64_t> webPods = {};  // the count of each Deployment before the stop
     bool operator==(const RecreateRecord&) const = default;
 };
-
-const char* nameOf(api::RecreateStep step);
 
 RecreateRecord recreateRecordIn(const Observed& observed);
 

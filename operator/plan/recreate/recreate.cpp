@@ -32,7 +32,7 @@ TierIntents recreateIntents(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
-void tellOfPulls(const ImagePulls& pulls, const std::string& waitsFor, TierState& out) {
+void describePulls(const ImagePulls& pulls, const std::string& waitsFor, TierState& out) {
     out.cause = pulls.cause;
     out.doing = pulls.areDone() ? "PreparingStop" : "PullingImage";
     out.progress = !pulls.awaitedImage.empty()
@@ -43,7 +43,7 @@ void tellOfPulls(const ImagePulls& pulls, const std::string& waitsFor, TierState
     out.requeueAfter = std::chrono::seconds(30);
 }
 
-void tellOfOverduePod(const Json& pod, base::WallTime now, TierState& out) {
+void describeOverduePod(const Json& pod, base::WallTime now, TierState& out) {
     base::WallTime due;
     if (!base::parseTime(base::viewAt(pod, "/metadata/deletionTimestamp"), due)) {
         return;
@@ -63,7 +63,7 @@ void tellOfOverduePod(const Json& pod, base::WallTime now, TierState& out) {
                              base::textAt(pod, "/metadata/namespace") + " " + name};
 }
 
-void tellOfStop(RecreateStep step, const Observed& observed, TierState& out) {
+void describeStop(std::optional<RecreateStep> step, const Observed& observed, TierState& out) {
     auto pods = stillRunning(step, observed);
     std::erase_if(pods, [](const Json* one) { return base::viewAt(*one, "/kind") != "Pod"; });
     out.doing = "StoppingRelease";
@@ -74,18 +74,10 @@ void tellOfStop(RecreateStep step, const Observed& observed, TierState& out) {
         out.progress += pod == pods.front() ? ": " + base::textAt(*pod, "/metadata/name") : "";
         // Jobs have a timeout, and other pods a grace period. A person's shell may have neither.
         out.hasOwnTimeout = out.hasOwnTimeout || tierOf(*pod) != api::kRunTier;
-        tellOfOverduePod(*pod, observed.now, out);
+        describeOverduePod(*pod, observed.now, out);
     }
     if (pods.size() > 1) {
         out.progress += " and " + std::to_string(pods.size() - 1) + " more";
-    }
-}
-
-void addRecreateEvents(RecreateStep step, const RecreateRecord& next, TierState& out) {
-    if (next.step == RecreateStep::StoppingWeb && step != next.step) {
-        out.events.push_back({.reason = "InterruptionStarted",
-                              .action = "Release",
-                              .note = "recreate: the web pods are stopped for the release"});
     }
 }
 
@@ -94,9 +86,9 @@ TierState recreateState(const ScalableApp& app, const Observed& observed) {
     const auto progress = recreateProgress(app, observed);
     TierState out;
     if (progress.pulls) {
-        tellOfPulls(*progress.pulls, progress.waitsFor, out);
+        describePulls(*progress.pulls, progress.waitsFor, out);
     } else if (step < RecreateStep::Migrating || !stillRunning(step, observed).empty()) {
-        tellOfStop(step, observed, out);
+        describeStop(step, observed, out);
     } else if (const auto* other = unfinishedMigration(observed);
                other != nullptr && step == RecreateStep::Migrating && !app.migration) {
         out.doing = "WaitingForEarlierMigration";
@@ -109,24 +101,31 @@ TierState recreateState(const ScalableApp& app, const Observed& observed) {
         out.progress = "the previous release has stopped";
     }
     out.serving = out.settled = out.doing.empty();
-    out.summary = {{"step", nameOf(progress.pulls ? RecreateStep::Pulling : step)},
-                   {"interrupted", isInterrupted(app, observed)},
-                   {"rollback", progress.next.hasRun ? "MayNeedRestore" : "Safe"}};
-    if (!progress.next.stoppedAt.empty()) {
-        out.summary["stoppedAt"] = progress.next.stoppedAt;
+    const auto& next = progress.next;
+    auto& status = out.summary.recreate.edit();
+    status = {
+        .step = progress.pulls ? RecreateStep::Pulling : step,
+        .interrupted = isInterrupted(app, observed),
+        .rollback = next.hasRun ? api::RollbackSafety::MayNeedRestore : api::RollbackSafety::Safe};
+    if (base::WallTime stopped; base::parseTime(next.stoppedAt, stopped)) {
+        status.stoppedAt = stopped;
     }
-    addRecreateEvents(step, progress.next, out);
+    if (next.step == RecreateStep::StoppingWeb && step != next.step) {
+        out.events.push_back({.reason = "InterruptionStarted",
+                              .action = "Release",
+                              .note = "recreate: the web pods are stopped for the release"});
+    }
     return out;
 }
 
-std::string adviceOnGoingBack(const ScalableApp& app, const Json& summary) {
+std::string adviceOnGoingBack(const ScalableApp& app, const api::RecreateStatus& status) {
     const auto ofApp = app.name + " -n " + app.namespace_;
-    if (base::viewAt(summary, "/rollback") == "Safe") {
+    if (status.rollback == api::RollbackSafety::Safe) {
         return "going back is safe, because nothing of this release has run: kubectl scalableapp "
                "release rollback " +
                ofApp;
     }
-    const auto stoppedAt = base::textAt(summary, "/stoppedAt");
+    const auto stoppedAt = status.stoppedAt ? base::formatTime(*status.stoppedAt) : "";
     return "going back may not be safe, because the new release has run, and a rollback keeps what "
            "it did to the data. If the previous release cannot use that, restore the data of " +
            stoppedAt +
@@ -136,7 +135,7 @@ std::string adviceOnGoingBack(const ScalableApp& app, const Json& summary) {
 }
 
 bool recreateIsUnderWay(const ScalableApp& app) {
-    return app.hold.recreateStep != RecreateStep::None;
+    return app.hold.recreateStep.has_value();
 }
 
 }  // namespace
@@ -148,7 +147,7 @@ void concludeRecreate(const ScalableApp& app, std::vector<TierReport>& reports) 
     if (own == reports.end()) {
         return;
     }
-    const auto* stalled = api::findCondition(app.conditions, "Stalled");
+    const auto* stalled = api::findCondition(app.status.conditions, "Stalled");
     const bool isStalled = stalled != nullptr && stalled->observedGeneration == app.generation;
     const bool hasInterrupted = app.hold.recreateStep >= RecreateStep::StoppingWeb;
     for (auto& report : reports) {
@@ -156,8 +155,8 @@ void concludeRecreate(const ScalableApp& app, std::vector<TierReport>& reports) 
         const bool isOfRelease = &report == &*own || runsRelease(*report.tier) ||
                                  report.tier->name == std::string_view(kMigrationTier);
         if (hasInterrupted && isOfRelease && cause && (isStalled || !cause->starting)) {
-            cause->detail +=
-                (cause->detail.empty() ? "" : "; ") + adviceOnGoingBack(app, own->state.summary);
+            cause->detail += (cause->detail.empty() ? "" : "; ") +
+                             adviceOnGoingBack(app, *own->state.summary.recreate);
         }
     }
     const bool nothingElseHoldsReady =

@@ -82,9 +82,9 @@ bool isOfNewRelease(const Json& pod, const RecreateRecord& record) {
 
 bool newProgramHasRun(const ScalableApp& app, const RecreateRecord& record,
                       const Observed& observed) {
-    const auto& history = app.remembered.release.history;
-    const auto migration = history.empty() ? "" : base::textAt(history.back(), "/migration");
-    return (!migration.empty() && migration != "Pending") ||
+    const auto& history = app.status.web->releases;
+    const auto migration = history.empty() ? std::nullopt : history.back().migration;
+    return (migration && migration != api::MigrationState::Pending) ||
            std::ranges::any_of(observed.children, [&](const Json& child) {
                return isOfNewRelease(child, record) && anyContainerHasStarted(child);
            });
@@ -114,8 +114,8 @@ void prepareStop(const ScalableApp& app, const Observed& observed, RecreateProgr
 }
 
 bool releaseHasEnded(const ScalableApp& app) {
-    const auto& history = app.remembered.release.history;
-    return !history.empty() && history.back().contains("finishedAt");
+    const auto& history = app.status.web->releases;
+    return !history.empty() && history.back().finishedAt;
 }
 
 }  // namespace
@@ -127,7 +127,7 @@ void followRecreateRecord(const ScalableApp& spec, const Observed& observed,
     }
     const auto stored = recreateRecordIn(observed).step;
     const bool isDue = interruptsServingRelease(spec, observed);
-    hold.recreateStep = stored == RecreateStep::None && isDue ? RecreateStep::Pulling : stored;
+    hold.recreateStep = !stored && isDue ? RecreateStep::Pulling : stored;
     hold.awaitsStop =
         isDue && (stored != RecreateStep::Migrating || !stillRunning(stored, observed).empty());
 }

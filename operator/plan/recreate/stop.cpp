@@ -25,11 +25,11 @@ using api::RecreateStep;
 using api::ScalableApp;
 using base::Json;
 
-bool hasStoppedSince(RecreateStep first, RecreateStep step) {
+bool hasStoppedSince(RecreateStep first, std::optional<RecreateStep> step) {
     return step >= first && step < RecreateStep::Starting;
 }
 
-bool isStoppedAt(RecreateStep step, const Json& object) {
+bool isStoppedAt(std::optional<RecreateStep> step, const Json& object) {
     const auto tier = tierOf(object);
     // A later `run` pod is a person's response to a failed migration, and must not prolong the outage.
     if (tier == api::kRunTier) {
@@ -108,7 +108,7 @@ std::string balancerWithInterruptionPage(const Observed& observed) {
     return "";
 }
 
-std::vector<const Json*> stillRunning(RecreateStep step, const Observed& observed) {
+std::vector<const Json*> stillRunning(std::optional<RecreateStep> step, const Observed& observed) {
     std::vector<const Json*> out;
     for (const auto& child : observed.children) {
         if (isStoppedAt(step, child) && runsOrMayStartPods(child)) {
@@ -135,7 +135,7 @@ void stopPrograms(const ScalableApp& app, const Observed& observed, TierIntents&
 void keepPodsInSight(const ScalableApp& app, std::vector<Removal>& removals) {
     for (auto& removal : removals) {
         removal.afterItsPods =
-            (app.web.recreates || app.hold.recreateStep != RecreateStep::None) &&
+            (app.web.recreates || app.hold.recreateStep) &&
             (removal.kind == "Deployment" || removal.kind == "Job" || removal.kind == "CronJob");
     }
 }

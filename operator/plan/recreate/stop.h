@@ -1,6 +1,7 @@
 // Applies the steps of `web.rollout: Recreate` to the other tiers. Results refer to the arguments.
 #pragma once
 
+#include <optional>
 #include <vector>
 
 #include "api/scalable_app.h"
@@ -23,7 +24,8 @@ std::string balancerWithInterruptionPage(const Observed& observed);
 
 // Returns the pods of the programs that `step` stops, and the objects that may still start such a pod.
 // A pod on a lost node counts until it is deleted, because its process may still run.
-std::vector<const base::Json*> stillRunning(api::RecreateStep step, const Observed& observed);
+std::vector<const base::Json*> stillRunning(std::optional<api::RecreateStep> step,
+                                            const Observed& observed);
 
 // Scales the Deployments of the stopped programs to zero, including those that no tier plans any more,
 // and deletes the runs of jobs that cannot start.

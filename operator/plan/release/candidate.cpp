@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "api/selection.h"
-#include "plan/canary/record.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
 #include "plan/common/region.h"
@@ -90,16 +89,12 @@ std::string plainReleaseDigest(const api::ScalableApp& app) {
 
 }  // namespace
 
-bool canary_step::isAccepted(std::string_view step) {
-    return step == kPromoting || step == kPromoted || step == kSkipped;
-}
-
 std::string canaryName(const api::ScalableApp& app) {
     return app.name + "-canary";
 }
 
 std::string canaryReleaseId(const api::ScalableApp& app) {
-    return withTimeoutsMark(app, plainReleaseDigest(app), timeoutsAreUnmarked(app));
+    return withTimeoutsMark(app, plainReleaseDigest(app), app.status.canary->timeoutsAreUnmarked);
 }
 
 std::vector<const Json*> liveWebDeployments(const Observed& observed) {
@@ -126,7 +121,7 @@ bool isNewRelease(const api::ScalableApp& app, const Observed& observed) {
             return !writesHere(app);
         }
         stored->web.canary = app.web.canary;
-        stored->remembered.canary = app.remembered.canary;
+        stored->status.canary = app.status.canary;
         return canaryReleaseId(*stored) != canaryReleaseId(app);
     }
     return std::ranges::none_of(deployments, [&](const Json* deployment) {
@@ -138,13 +133,11 @@ bool heldByCanary(const api::ScalableApp& app, const Observed& observed) {
     if (!app.web.canary || observed.assumeServing || !isNewRelease(app, observed)) {
         return false;
     }
-    const auto& recorded = app.remembered.canary;
-    return base::viewAt(recorded, "/release") != canaryReleaseId(app) ||
-           !canary_step::isAccepted(base::viewAt(recorded, "/step"));
+    return app.status.canary->release != canaryReleaseId(app) || !app.status.canary->isAccepted();
 }
 
 std::string verdictsForOtherRegion(const api::ScalableApp& app, const Observed& observed) {
-    const auto record = canaryRecordIn(app.remembered.canary);
+    const auto& record = *app.status.canary;
     const auto release = canaryReleaseId(app);
     const auto verdict = !heldByCanary(app, observed) ? RegionVerdict::Accepted
                          : record.release == release && record.isWithdrawn()
@@ -156,11 +149,11 @@ std::string verdictsForOtherRegion(const api::ScalableApp& app, const Observed& 
     const bool servesAnother = !record.stableRelease.empty() && record.stableRelease != release;
     return word(verdict, release) + word(verdict, programId(app)) +
            (servesAnother ? word(RegionVerdict::Accepted, record.stableRelease) : "") +
-           (timeoutsAreUnmarked(app) ? kTimeoutsAreUnmarked : "");
+           (app.status.canary->timeoutsAreUnmarked ? kTimeoutsAreUnmarked : "");
 }
 
 RegionVerdict verdictOfOtherRegion(const api::ScalableApp& app, const Observed& observed) {
-    const auto& verdicts = app.remembered.region.peerReleases;
+    const auto& verdicts = app.status.geo->peerReleases;
     const bool peerSaysUnmarked = verdicts.ends_with(kTimeoutsAreUnmarked);
     size_t found =
         verdicts.find(withTimeoutsMark(app, plainReleaseDigest(app), peerSaysUnmarked), 1);
@@ -172,9 +165,9 @@ RegionVerdict verdictOfOtherRegion(const api::ScalableApp& app, const Observed& 
 }
 
 bool canaryTakesVisitors(const api::ScalableApp& app) {
-    const auto step = base::viewAt(app.remembered.canary, "/step");
-    return app.web.canary && (step == canary_step::kStarting || step == canary_step::kTesting ||
-                              step == canary_step::kWithdrawing);
+    using enum api::CanaryStep;
+    const auto step = app.status.canary->step;
+    return app.web.canary && (step == Starting || step == Testing || step == Withdrawing);
 }
 
 }  // namespace plan

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "api/scalable_app.h"
@@ -23,24 +22,6 @@ inline constexpr const char* kReleaseWithdrawn = "ReleaseWithdrawn";
 // Reasons of `Ready` for which `progressDeadlineSeconds` does not run.
 inline constexpr const char* kTestingRelease = "TestingRelease";
 inline constexpr const char* kAwaitingPromotion = "AwaitingPromotion";
-
-// The values of `status.canary.step`.
-namespace canary_step {
-inline constexpr const char* kIdle = "Idle";
-inline constexpr const char* kWaiting = "Waiting";                // waits for the migration
-inline constexpr const char* kAwaitingRegion = "AwaitingRegion";  // the primary region tests
-inline constexpr const char* kStarting = "Starting";
-inline constexpr const char* kTesting = "Testing";
-inline constexpr const char* kSuspended = "Suspended";  // during maintenance
-inline constexpr const char* kPromoting = "Promoting";
-inline constexpr const char* kPromoted = "Promoted";
-inline constexpr const char* kSkipped = "Skipped";
-inline constexpr const char* kWithdrawing = "Withdrawing";
-inline constexpr const char* kWithdrawn = "Withdrawn";
-
-// Whether the release may replace the running one.
-bool isAccepted(std::string_view step);
-}  // namespace canary_step
 
 // Returns the name of the canary's Deployment and of its headless Service.
 std::string canaryName(const api::ScalableApp& app);

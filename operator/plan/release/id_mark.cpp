@@ -14,7 +14,6 @@ using base::Json;
 // The marks are not hexadecimal digits, so a marked id differs from every plain digest.
 constexpr char kMarkOfTimeouts = 't';
 constexpr char kMarkOfNoTimeouts = 'n';
-constexpr const char* kUnmarkedValue = "/unmarkedLibpqTimeouts";
 
 // Returns the value with the plain digest, or nothing without an id. The canary's id is on its pods.
 std::optional<bool> unmarkedValueOf(const Json& deployment) {
@@ -36,22 +35,15 @@ std::optional<bool> unmarkedValueOf(const Json& deployment) {
 }  // namespace
 
 // The canary's id is read first, so that a test whose id has no mark goes on.
-void recoverUnmarkedValue(const Observed& observed, Json& record) {
+bool deploymentsHaveUnmarkedTimeouts(const Observed& observed) {
     for (const auto& children : {childrenOf(observed, kCanaryTier), liveWebDeployments(observed)}) {
         for (const auto* child : children) {
-            const auto value = unmarkedValueOf(*child);
-            if (value == true) {
-                record[Json::json_pointer(kUnmarkedValue)] = true;
-            }
-            if (value) {
-                return;
+            if (const auto value = unmarkedValueOf(*child)) {
+                return *value;
             }
         }
     }
-}
-
-bool timeoutsAreUnmarked(const api::ScalableApp& app) {
-    return base::boolAt(app.remembered.canary, kUnmarkedValue).value_or(false);
+    return false;
 }
 
 // Without a canary, the id only identifies the release that measurements belong to.

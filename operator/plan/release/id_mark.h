@@ -8,15 +8,13 @@
 #include <string>
 
 #include "api/scalable_app.h"
-#include "base/json.h"
 #include "plan/types.h"
 
 namespace plan {
 
-// Notes in the remembered `status.canary` which value has the plain digest in the Deployments.
-void recoverUnmarkedValue(const Observed& observed, base::Json& record);
-
-bool timeoutsAreUnmarked(const api::ScalableApp& app);
+// Whether `true` has the plain digest in the Deployments. Plans read the result from
+// CanaryStatus::timeoutsAreUnmarked.
+bool deploymentsHaveUnmarkedTimeouts(const Observed& observed);
 
 // Returns the release id for `digest`. `unmarked` is the value that has the plain digest.
 std::string withTimeoutsMark(const api::ScalableApp& app, std::string digest, bool unmarked);

@@ -53,20 +53,20 @@ Warning removalPending(const ScalableApp& app, const WorkloadOfPart& kept, const
 std::vector<Warning> keptPartWarnings(const Releases& releases, const std::string& tier,
                                       const Observed& observed) {
     std::vector<Warning> out;
-    if (!releases.keepsDroppedParts() && releases.heldBy() == HeldBy::Nothing) {
+    if (!releases.keepsDroppedParts() && !releases.isHeld()) {
         return out;
     }
     const auto wanted = workloadsOfParts(releases.candidate(), tier);
     const auto held = workloadsOfParts(releases.candidate().serving(), tier);
     for (const auto& kept : workloadsOfParts(releases.serving(), tier)) {
         const char* kind = kept.kind == "statefulset" ? "StatefulSet" : "Deployment";
-        if (std::ranges::count(wanted, kept) > 0 ||
+        if (std::ranges::contains(wanted, kept) ||
             findChild(observed, kind, kept.name) == nullptr) {
             continue;
         }
         const bool deletesData = kept.kind == "statefulset" &&
                                  releases.candidate().deletionPolicy == api::DeletionPolicy::Delete;
-        out.push_back(std::ranges::count(held, kept) > 0
+        out.push_back(std::ranges::contains(held, kept)
                           ? keepsRunning(kept,
                                          "while the release is held; to remove it sooner, apply "
                                          "the serving release without it")

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "api/object.h"
-#include "api/release_entry.h"
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/region.h"
@@ -19,11 +18,11 @@ namespace {
 // A short record (`hasAllSettings`) has no `migrated` fact, so the status is read too.
 bool wasMigrated(const api::ScalableApp& app, const RecordedRelease& release) {
     return release.settings.contains(release_fact::kMigrated) ||
-           std::ranges::any_of(app.remembered.release.history, [&](const Json& entry) {
-               const auto outcome = base::viewAt(entry, "/migration");
-               return base::intAt(entry, "/number") == release.number &&
-                      (outcome == "Completed" || outcome == "BreaksPrevious" ||
-                       !api::releaseServedAt(entry).empty());
+           std::ranges::any_of(app.status.web->releases, [&](const api::ReleaseEntry& entry) {
+               return entry.number == release.number &&
+                      (entry.migration == api::MigrationState::Completed ||
+                       entry.migration == api::MigrationState::BreaksPrevious ||
+                       entry.firstServedAt());
            });
 }
 
@@ -49,15 +48,16 @@ std::string migrationName(const api::ScalableApp& app) {
 bool isMigratedHere(const api::ScalableApp& app, const Observed& observed) {
     const auto* job = findChild(observed, "Job", migrationName(app));
     // Whether the previous release can still run is known only when the guard has reported.
-    const auto& guard = app.remembered.migration.guard;
-    const auto step = base::viewAt(guard, "/step");
-    const bool awaitsVerdict = base::viewAt(guard, "/job") == migrationName(app) &&
-                               (step == "Running" || step == "Disarming");
+    const auto& guard = *app.status.migration->guard;
+    const bool awaitsVerdict =
+        guard.job == migrationName(app) &&
+        (guard.step == api::GuardStep::Running || guard.step == api::GuardStep::Disarming);
     return job != nullptr && endedAs(*job, "Complete") != nullptr && !awaitsVerdict;
 }
 
 bool migrationHasArrived(const api::ScalableApp& app) {
-    const auto& arrived = app.remembered.region.migrated;
+    const auto& returnedTo = app.status.migration->returnedTo;
+    const auto& arrived = returnedTo.empty() ? app.status.geo->migrated : returnedTo;
     return !arrived.empty() && arrived == migrationName(app);
 }
 

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <string_view>
 
-#include "api/release_entry.h"
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/rollout.h"
@@ -15,21 +14,22 @@
 namespace plan {
 namespace {
 
+using api::MigrationState;
 using api::ScalableApp;
 using base::Json;
 
-std::string migrationOutcome(const ScalableApp& app, const Observed& observed) {
+MigrationState migrationOutcome(const ScalableApp& app, const Observed& observed) {
     const auto* job = findChild(observed, "Job", migrationName(app));
     if (job != nullptr && endedAs(*job, "Failed") != nullptr) {
-        return "Failed";
+        return MigrationState::Failed;
     }
     if (!migrationHasArrived(app) && !isMigratedHere(app, observed)) {
-        return "Pending";
+        return MigrationState::Pending;
     }
-    const auto& last = app.remembered.migration;
-    return last.job == migrationName(app) && base::boolAt(last.guard, "/breaksPrevious") == true
-               ? "BreaksPrevious"
-               : "Completed";
+    const auto& last = *app.status.migration;
+    return last.job == migrationName(app) && last.guard->breaksPrevious
+               ? MigrationState::BreaksPrevious
+               : MigrationState::Completed;
 }
 
 bool workersAreRolledOut(const ScalableApp& app, const Observed& observed) {
@@ -52,42 +52,47 @@ bool isRolledOut(const ScalableApp& app, const Observed& observed,
 }
 
 bool isWithdrawn(const ScalableApp& app) {
-    const auto& canary = app.remembered.canary;
-    return base::viewAt(canary, "/step") == canary_step::kWithdrawn &&
-           base::viewAt(canary, "/release") == canaryReleaseId(app);
+    const auto& canary = *app.status.canary;
+    return canary.step == api::CanaryStep::Withdrawn && canary.release == canaryReleaseId(app);
 }
 
-std::optional<Told> ownCause(HeldBy holder, const std::vector<TierReport>& reports) {
+// Returns the failure of the release's own migration, canary or pods.
+api::Part<api::CauseStatus> ownCause(const Releases& releases,
+                                     const std::vector<TierReport>& reports) {
+    const auto holder = releases.heldBy();
     for (const auto& report : reports) {
         const std::string_view tier = report.tier->name;
-        const bool isOwn = holder == HeldBy::Nothing       ? runsRelease(*report.tier)
-                           : holder == HeldBy::RefusedTier ? report.isRefused
-                                                           : tier == tierThatHolds(holder);
+        const bool isOwn = !releases.isHeld() ? runsRelease(*report.tier)
+                           : holder == api::ReleaseHold::RefusedTier
+                               ? report.isRefused
+                               : tier == tierThatHolds(holder);
         if (const auto& cause = report.state.cause;
             isOwn && !report.state.settled && cause && !cause->starting) {
-            return cause->told(report.tier->name);
+            return cause->published(report.tier->name);
         }
     }
-    return std::nullopt;
+    return {};
 }
 
 }  // namespace
 
-ReleaseOutcome outcomeOf(const Releases& releases, const Observed& observed,
-                         const std::vector<TierReport>& reports) {
+api::ReleaseEntry outcomeOf(const Releases& releases, const Observed& observed,
+                            const std::vector<TierReport>& reports) {
+    using enum api::ReleaseOutcome;
     const auto& app = releases.candidate();
-    const bool isHeld = releases.heldBy() != HeldBy::Nothing;
-    ReleaseOutcome out{.outcome = "RollingOut",
-                       .migration = app.migration ? migrationOutcome(app, observed) : "",
-                       .cause = ownCause(releases.heldBy(), reports)};
-    if (out.migration == "Failed" || out.migration == "Pending") {
-        out.outcome = out.migration == "Failed" ? "MigrationFailed"
-                      : app.hold.awaitsStop     ? "RollingOut"
-                                                : "Migrating";
-    } else if (isHeld && isWithdrawn(app)) {
-        out.outcome = "Withdrawn";
-    } else if (!isHeld && isRolledOut(app, observed, reports)) {
-        out.outcome = api::kReleasedOutcome;
+    api::ReleaseEntry out{
+        .outcome = RollingOut, .heldBy = releases.heldBy(), .cause = ownCause(releases, reports)};
+    if (app.migration) {
+        out.migration = migrationOutcome(app, observed);
+    }
+    if (out.migration == MigrationState::Failed) {
+        out.outcome = MigrationFailed;
+    } else if (out.migration == MigrationState::Pending) {
+        out.outcome = app.hold.awaitsStop ? RollingOut : Migrating;
+    } else if (releases.isHeld() && isWithdrawn(app)) {
+        out.outcome = Withdrawn;
+    } else if (!releases.isHeld() && isRolledOut(app, observed, reports)) {
+        out.outcome = Released;
         out.cause.reset();
     }
     return out;

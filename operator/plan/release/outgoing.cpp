@@ -22,7 +22,7 @@ using api::ScalableApp;
 using base::Json;
 
 bool hasWorkerNamed(const ScalableApp& app, const std::string& name) {
-    return std::ranges::count(app.workers, name, &api::Worker::name) > 0;
+    return std::ranges::contains(app.workers, name, &api::Worker::name);
 }
 
 int64_t countLive(const std::vector<const Json*>& children, std::string_view kind) {

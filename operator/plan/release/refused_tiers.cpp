@@ -43,7 +43,7 @@ bool needsRefusedServer(const api::ScalableApp& app, const Observed& observed) {
         // The database's binding can lead to the pooler, which is a tier of its own.
         return !missing.empty() && std::ranges::any_of(tiers(), [&](const Tier& tier) {
             const bool makesOne =
-                &tier == &bound || std::ranges::count(missing, app.name + "-" + tier.name) > 0;
+                &tier == &bound || std::ranges::contains(missing, app.name + "-" + tier.name);
             return makesOne && isRefusedTier(tier, app, observed);
         });
     });

@@ -16,7 +16,7 @@ constexpr size_t kMostReleases = 10;
 constexpr size_t kLongestRecord = 96 << 10;
 
 bool endsInField(const std::string& path, std::initializer_list<std::string_view> fields) {
-    return std::ranges::count(fields, std::string_view(path).substr(path.rfind('.') + 1)) > 0;
+    return std::ranges::contains(fields, std::string_view(path).substr(path.rfind('.') + 1));
 }
 
 bool knowsSetting(const Json& settings, const std::string& path) {
@@ -126,7 +126,7 @@ std::vector<std::string> changedSettings(const Json& before, const Json& after) 
     for (const auto& path : paths) {
         const auto owner = path.substr(0, path.rfind('.'));
         // A worker or job was added or removed.
-        if (std::ranges::count(paths, owner + ".name") > 0) {
+        if (std::ranges::contains(paths, owner + ".name")) {
             if (path.ends_with(".name")) {
                 out.push_back(owner);
             }

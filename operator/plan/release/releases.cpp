@@ -26,6 +26,7 @@
 namespace plan {
 namespace {
 
+using api::ReleaseHold;
 using api::ScalableApp;
 using base::Json;
 
@@ -34,7 +35,7 @@ ScalableApp asPlanned(const ScalableApp& app, const ScalableApp& spec, const Obs
     auto out = app;
     for (const auto& tier : tiers()) {
         if (tier.recover != nullptr) {
-            tier.recover(tier.plansCandidate ? spec : app, observed, out.remembered);
+            tier.recover(tier.plansCandidate ? spec : app, observed, out.status);
         }
     }
     limitToGate(gateOf(app, observed), out);
@@ -50,20 +51,19 @@ ScalableApp asCandidate(const ScalableApp& spec, const Observed& observed) {
     return out;
 }
 
-HeldBy whatHoldsRelease(const ScalableApp& candidate, const Observed& observed) {
-    if (firstReleaseAwaitsBackups(candidate, observed)) {
-        return HeldBy::EarlierBackups;
-    }
+std::optional<ReleaseHold> whatHoldsRelease(const ScalableApp& candidate,
+                                            const Observed& observed) {
     if (candidate.hold.awaitsStop) {
-        return needsRefusedServer(candidate, observed) ? HeldBy::RefusedTier : HeldBy::Recreate;
+        return needsRefusedServer(candidate, observed) ? ReleaseHold::RefusedTier
+                                                       : ReleaseHold::Recreate;
     }
     if (!mayRollOut(candidate, observed)) {
-        return HeldBy::Migration;
+        return ReleaseHold::Migration;
     }
     if (needsRefusedServer(candidate, observed)) {
-        return HeldBy::RefusedTier;
+        return ReleaseHold::RefusedTier;
     }
-    return heldByCanary(candidate, observed) ? HeldBy::Canary : HeldBy::Nothing;
+    return heldByCanary(candidate, observed) ? std::optional(ReleaseHold::Canary) : std::nullopt;
 }
 
 // Whether the recorded release has the running image. The store is outdated if it could not be written.
@@ -113,8 +113,8 @@ std::optional<ScalableApp> withPartsDroppedFrom(const ScalableApp& replaced,
     addTier("bucket", &ScalableApp::bucket);
     for (const auto& worker : base::arrayAt(*replaced.rawSpec, "/workers")) {
         const auto name = base::textAt(worker, "/name");
-        if (std::ranges::count(spec.workers, name, &api::Worker::name) == 0 &&
-            std::ranges::count(oldest.workers, name, &api::Worker::name) == 0) {
+        if (!std::ranges::contains(spec.workers, name, &api::Worker::name) &&
+            !std::ranges::contains(oldest.workers, name, &api::Worker::name)) {
             both["workers"].push_back(worker);
         }
     }
@@ -123,26 +123,19 @@ std::optional<ScalableApp> withPartsDroppedFrom(const ScalableApp& replaced,
 
 }  // namespace
 
-const char* nameOf(HeldBy holder) {
-    return holder == HeldBy::Migration     ? "Migration"
-           : holder == HeldBy::Canary      ? "Canary"
-           : holder == HeldBy::RefusedTier ? "RefusedTier"
-           : holder == HeldBy::Recreate    ? "Recreate"
-                                           : "";
-}
-
-std::string_view tierThatHolds(HeldBy holder) {
-    return holder == HeldBy::Migration  ? kMigrationTier
-           : holder == HeldBy::Canary   ? kCanaryTier
-           : holder == HeldBy::Recreate ? kRecreateTier
-                                        : "";
+std::string_view tierThatHolds(std::optional<ReleaseHold> holder) {
+    return holder == ReleaseHold::Migration  ? kMigrationTier
+           : holder == ReleaseHold::Canary   ? kCanaryTier
+           : holder == ReleaseHold::Recreate ? kRecreateTier
+                                             : "";
 }
 
 Releases::Releases(const ScalableApp& spec, const Observed& observed)
     : observed_(observed),
       candidate_(asCandidate(spec, observed)),
-      heldBy_(whatHoldsRelease(candidate_, observed)) {
-    if (heldBy_ != HeldBy::Nothing) {
+      awaitsBackups_(firstReleaseAwaitsBackups(candidate_, observed)),
+      heldBy_(awaitsBackups_ ? std::nullopt : whatHoldsRelease(candidate_, observed)) {
+    if (isHeld()) {
         findServingRelease(spec);
     }
     servingText_ = servingReleaseText(recorded_ ? *recorded_ : candidate_);
@@ -168,10 +161,9 @@ void Releases::findOutgoingRelease(const ScalableApp& spec) {
     }
     // If one stalled release follows another, the pods that serve are those of the oldest.
     auto oldest = outgoingReleaseIn(stored);
-    const auto replaced =
-        heldBy_ == HeldBy::Nothing && annotationOf(*stored, kServingAnnotation) != servingText_
-            ? servingReleaseIn(stored)
-            : std::nullopt;
+    const auto replaced = !isHeld() && annotationOf(*stored, kServingAnnotation) != servingText_
+                              ? servingReleaseIn(stored)
+                              : std::nullopt;
     if (!keepPartsOf(oldest, spec)) {
         keepPartsOf(replaced, spec);
     } else if (replaced) {
@@ -225,7 +217,7 @@ void Releases::findServingRelease(const ScalableApp& spec) {
     }
     serve(spec, withExistingWorkloads(spec, observed_));
     serving_.hold.unrecorded =
-        !liveWebDeployments(observed_).empty() || !spec.remembered.release.image.empty();
+        !liveWebDeployments(observed_).empty() || !spec.status.web->image.empty();
 }
 
 void Releases::serve(const ScalableApp& spec, ScalableApp app) {
@@ -236,15 +228,15 @@ void Releases::serve(const ScalableApp& spec, ScalableApp app) {
     // The canary's step follows the end of the migration one plan later.
     app.hold.staysAtZero =
         webTierIsAtZero(observed_) &&
-        (heldBy_ == HeldBy::Migration || app.hold.recreateStep == api::RecreateStep::Pulling ||
-         base::viewAt(app.remembered.canary, "/step") == canary_step::kWaiting);
+        (heldBy_ == ReleaseHold::Migration || app.hold.recreateStep == api::RecreateStep::Pulling ||
+         app.status.canary->step == api::CanaryStep::Waiting);
     serving_ = asPlanned(app, spec, observed_);
     candidate_.hold.serving = &serving_;
 }
 
 void Releases::serveRecorded(const ScalableApp& spec, const ScalableApp& recorded) {
     auto app = withServingRelease(spec, recorded);
-    if (heldBy_ == HeldBy::Migration || heldBy_ == HeldBy::Recreate) {
+    if (heldBy_ == ReleaseHold::Migration || heldBy_ == ReleaseHold::Recreate) {
         keepStoppedWorkersAtZero(recorded, app);
     }
     serve(spec, std::move(app));
@@ -256,7 +248,7 @@ void Releases::serveRecorded(const ScalableApp& spec, const ScalableApp& recorde
 std::optional<Json> Releases::store() const {
     const bool exists = releaseStoreOf(observed_) != nullptr;
     // Recreate keeps its progress in the store.
-    const bool onlyForRecord = lacksServingRelease() && !exists && heldBy_ == HeldBy::Recreate;
+    const bool onlyForRecord = lacksServingRelease() && !exists && heldBy_ == ReleaseHold::Recreate;
     if ((lacksServingRelease() && !onlyForRecord) || observed_.assumeServing ||
         (!exists && liveWebDeployments(observed_).empty())) {
         return std::nullopt;
@@ -285,8 +277,8 @@ std::optional<Json> Releases::store() const {
         servingText_.size() + outgoingText_.size() <= kLongestServingRelease) {
         notes[kOutgoingAnnotation] = outgoingText_;
     }
-    if (heldBy() != HeldBy::Nothing) {
-        notes[kHeldByAnnotation] = nameOf(heldBy());
+    if (isHeld()) {
+        notes[kHeldByAnnotation] = api::word(heldBy_);
     }
     return out;
 }

@@ -14,14 +14,8 @@
 
 namespace plan {
 
-// `EarlierBackups` holds only a first release, which neither the store nor the status lists yet.
-enum class HeldBy { Nothing, EarlierBackups, Migration, RefusedTier, Canary, Recreate };
-
-// Returns the holder's name as in `heldBy` of the status.
-const char* nameOf(HeldBy holder);
-
-// Returns the holder's tier, which is empty for `Nothing`, `EarlierBackups` and `RefusedTier`.
-std::string_view tierThatHolds(HeldBy holder);
+// Returns the holder's tier, which is empty without a holder and for `RefusedTier`.
+std::string_view tierThatHolds(std::optional<api::ReleaseHold> holder);
 
 class Releases {
   public:
@@ -35,7 +29,10 @@ class Releases {
         return withDropped_ ? *withDropped_ : candidate_.serving();
     }
     const api::ScalableApp& candidate() const { return candidate_; }
-    HeldBy heldBy() const { return heldBy_; }
+    bool isHeld() const { return awaitsBackups_ || heldBy_; }
+    // Returns nothing while earlier backups hold a first release, which neither the store nor the
+    // status lists yet.
+    std::optional<api::ReleaseHold> heldBy() const { return heldBy_; }
 
     const api::ScalableApp& plannedBy(const Tier& tier) const;
 
@@ -47,7 +44,7 @@ class Releases {
     std::vector<const base::Json*> droppedWorkers() const;
 
     // Whether the candidate is held while no other release can be planned in its place (unrecorded.h).
-    bool lacksServingRelease() const { return heldBy_ != HeldBy::Nothing && !recorded_; }
+    bool lacksServingRelease() const { return isHeld() && !recorded_; }
 
     // Returns the object of stored.h, or nothing before the first web Deployment exists.
     std::optional<base::Json> store() const;
@@ -62,7 +59,8 @@ class Releases {
 
     const Observed& observed_;
     api::ScalableApp candidate_;
-    HeldBy heldBy_;
+    bool awaitsBackups_;
+    std::optional<api::ReleaseHold> heldBy_;
     std::string servingText_;  // as in the store
     std::string outgoingText_;
     std::string awaitedRollout_;

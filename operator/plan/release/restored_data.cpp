@@ -1,7 +1,9 @@
 #include "plan/release/restored_data.h"
 
 #include <utility>
+#include <vector>
 
+#include "base/text.h"
 #include "plan/release/history.h"
 
 namespace plan {
@@ -11,18 +13,18 @@ std::string programsOnRestoredData(const api::ScalableApp& app) {
     if (!app.database || !app.database->restore || app.copy) {
         return "";
     }
-    std::string fields;
+    std::vector<std::string> fields;
     for (const auto& [field, isSet] : {std::pair{"`migration`", app.migration.has_value()},
                                        {"`workers`", !app.workers.empty()},
                                        {"`jobs`", !app.jobs.empty()}}) {
         if (isSet) {
-            fields += (fields.empty() ? "" : ", ") + std::string(field);
+            fields.emplace_back(field);
         }
     }
     if (fields.empty()) {
         return "";
     }
-    return fields + " of " + app.web.image +
+    return base::join(fields, ", ") + " of " + app.web.image +
            " can change the restored data as soon as it is back. If that release is newer than the "
            "data, use the earlier one, or leave these fields out until you have checked the data. "
            "Removing `database.restore` after the restore ends this warning";

@@ -15,7 +15,7 @@ using api::ScalableApp;
 template <class Item>
 void addMissingByName(const std::vector<Item>& from, std::vector<Item>& to) {
     for (const auto& item : from) {
-        if (std::ranges::find(to, item.name, &Item::name) == to.end()) {
+        if (!std::ranges::contains(to, item.name, &Item::name)) {
             to.push_back(item);
         }
     }

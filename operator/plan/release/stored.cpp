@@ -99,4 +99,15 @@ std::vector<RecordedRelease> storedReleases(const Observed& observed) {
     return store == nullptr ? std::vector<RecordedRelease>() : recordedReleases(*store);
 }
 
+Json withKeyOrder(const Json& object, std::initializer_list<const char*> firstKeys) {
+    auto out = Json::object();
+    for (const char* key : firstKeys) {
+        if (object.contains(key)) {
+            out[key] = nullptr;
+        }
+    }
+    out.update(object);
+    return out;
+}
+
 }  // namespace plan

@@ -3,6 +3,7 @@
 // able to change a team's ConfigMaps. Its `data` is immutable, so the content is in annotations.
 #pragma once
 
+#include <initializer_list>
 #include <optional>
 #include <string>
 #include <vector>
@@ -19,7 +20,7 @@ inline constexpr const char* kServingAnnotation = "scalableapp.dev/serving";
 inline constexpr const char* kOutgoingAnnotation = "scalableapp.dev/outgoing";
 // The limit for both releases. With the history's 96 kB, it fits Kubernetes' 256 kB for annotations.
 inline constexpr size_t kLongestServingRelease = 150 << 10;
-// "Migration", "RefusedTier" or "Canary" while the spec's release is held.
+// The api::ReleaseHold while the spec's release is held.
 inline constexpr const char* kHeldByAnnotation = "scalableapp.dev/held-by";
 
 std::string releaseStoreName(const std::string& app);
@@ -39,5 +40,9 @@ std::optional<api::ScalableApp> withOtherSpec(const api::ScalableApp& like, cons
 
 // Returns the history, the oldest release first.
 std::vector<RecordedRelease> storedReleases(const Observed& observed);
+
+// Returns the object with `firstKeys` in front. A status that is copied to an annotation has a fixed
+// order of keys, because the annotation's text is stored and can be part of an object's hash.
+base::Json withKeyOrder(const base::Json& object, std::initializer_list<const char*> firstKeys);
 
 }  // namespace plan

@@ -52,10 +52,10 @@ ScalableApp withExistingWorkloads(ScalableApp spec, const Observed& observed) {
             continue;
         }
         const std::string name = child.at("metadata").at("labels").value(api::kRoleLabel, "");
-        if (tierOf(child) == "jobs" && std::ranges::count(spec.jobs, name, &api::Job::name) == 0) {
+        if (tierOf(child) == "jobs" && !std::ranges::contains(spec.jobs, name, &api::Job::name)) {
             spec.jobs.emplace_back().name = name;
         } else if (tierOf(child) == "workers" &&
-                   std::ranges::count(spec.workers, name, &api::Worker::name) == 0) {
+                   !std::ranges::contains(spec.workers, name, &api::Worker::name)) {
             auto& worker = spec.workers.emplace_back();
             worker.name = name;
             worker.scaling.external = true;  // nothing could restore its count after a change

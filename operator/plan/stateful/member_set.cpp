@@ -6,6 +6,7 @@
 #include "api/object.h"
 #include "plan/common/children.h"
 #include "plan/common/names.h"
+#include "plan/common/rollout.h"
 
 namespace plan {
 namespace {
@@ -16,10 +17,6 @@ using base::textAt;
 bool isNumbered(std::string_view name, const std::string& prefix) {
     return name.starts_with(prefix) && name.size() > prefix.size() &&
            name.find_first_not_of("0123456789", prefix.size()) == std::string_view::npos;
-}
-
-bool isTerminating(const Json* object) {
-    return base::at(*object, "/metadata/deletionTimestamp") != nullptr;
 }
 
 }  // namespace
@@ -35,7 +32,7 @@ SetView observeSet(const MemberSet& set, const Observed& observed) {
         if (kind == "Pod" && isNumbered(name, pods)) {
             out.pods.push_back(child);
         } else if (kind == "PersistentVolumeClaim" && isNumbered(name, claims) &&
-                   !isTerminating(child)) {
+                   !api::isDeleting(*child)) {
             out.claims.push_back(child);
         }
     }
@@ -62,7 +59,8 @@ std::vector<const Json*> outdatedMembers(const SetView& view) {
 
 const Json* nextOutdated(const SetView& view, const ReplaceOrder& order) {
     const auto outdated = outdatedMembers(view);
-    if (outdated.empty() || std::ranges::any_of(outdated, isTerminating)) {
+    if (outdated.empty() ||
+        std::ranges::any_of(outdated, [](const Json* pod) { return api::isDeleting(*pod); })) {
         return nullptr;
     }
     for (const auto* pod : outdated) {
@@ -74,19 +72,15 @@ const Json* nextOutdated(const SetView& view, const ReplaceOrder& order) {
     return order.healthy ? *std::ranges::min_element(outdated, lower) : nullptr;
 }
 
-Json setStatus(const MemberSet& set, const SetView& view, const std::string& primary) {
-    const auto ready = view.statefulSet == nullptr
-                           ? 0
-                           : base::intAt(*view.statefulSet, "/status/readyReplicas").value_or(0);
-    Json out{{"name", set.name}, {"tier", tierIn(set.tier)}, {"id", set.id},
-             {"size", set.size}, {"ready", ready},           {"binding", set.binding}};
-    if (!primary.empty()) {
-        out["primary"] = primary;
-    }
-    if (const auto outdated = outdatedMembers(view); !outdated.empty()) {
-        out["outdated"] = outdated.size();
-    }
-    return out;
+api::SetStatus setStatus(const MemberSet& set, const SetView& view, const std::string& primary) {
+    return {.name = set.name,
+            .tier = std::string(tierIn(set.tier)),
+            .id = set.id,
+            .size = set.size,
+            .ready = countAt(view.statefulSet, "/status/readyReplicas"),
+            .outdated = std::ssize(outdatedMembers(view)),
+            .primary = primary,
+            .binding = set.binding};
 }
 
 }  // namespace plan

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "api/status/sets.h"
 #include "base/json.h"
 #include "plan/types.h"
 
@@ -53,6 +54,6 @@ struct ReplaceOrder {
 const base::Json* nextOutdated(const SetView& view, const ReplaceOrder& order);
 
 // Returns the set's item for `status.sets`. `primary` is empty while the set has no primary.
-base::Json setStatus(const MemberSet& set, const SetView& view, const std::string& primary);
+api::SetStatus setStatus(const MemberSet& set, const SetView& view, const std::string& primary);
 
 }  // namespace plan

@@ -1,37 +1,23 @@
 #include "plan/stateful/operation.h"
 
+#include <algorithm>
 #include <utility>
 
-#include "base/lower_case.h"
+#include "base/text.h"
 #include "plan/common/requeue.h"
 
 namespace plan {
 
-std::string Operation::parameter(const std::string& name) const {
-    auto found = parameters.find(name);
-    return found == parameters.end() ? "" : found->second;
-}
-
-Operation Operation::at(std::string nextStep, std::string nextMessage) const {
-    Operation out = *this;
-    out.step = std::move(nextStep);
-    out.message = std::move(nextMessage);
-    return out;
-}
-
 std::optional<Operation> recordedOperation(const api::ScalableApp& app, const std::string& set) {
-    for (const auto& one : app.remembered.operations) {
-        if (one.set == set) {
-            return Operation{.kind = one.kind,
-                             .set = set,
-                             .step = one.step,
-                             .message = one.message,
-                             .startedAt = one.startedAt,
-                             .deadline = one.deadline,
-                             .parameters = one.parameters};
-        }
-    }
-    return std::nullopt;
+    const auto found = std::ranges::find(app.status.operations, set, &Operation::set);
+    return found == app.status.operations.end() ? std::nullopt : std::optional(*found);
+}
+
+Operation begun(Operation operation, base::WallTime now, std::chrono::seconds timeout) {
+    const auto second = std::chrono::floor<std::chrono::seconds>(now);  // the status stores seconds
+    operation.startedAt = second;
+    operation.deadline = second + timeout;
+    return operation;
 }
 
 Progress advance(const std::optional<Operation>& recorded, std::optional<Operation> next,
@@ -39,8 +25,8 @@ Progress advance(const std::optional<Operation>& recorded, std::optional<Operati
     if (!next) {
         return {};
     }
-    if (next->running() && now >= next->deadline) {
-        next = next->at(kFailed, "the deadline passed while " + next->message);
+    if (next->running() && now >= next->deadline) {  // a missing deadline counts as past
+        next = next->at(OperationStep::Failed, "the deadline passed while " + next->message);
     }
     const bool continues = recorded && recorded->running();
     const bool isNew =
@@ -55,33 +41,24 @@ void report(const Progress& progress, base::WallTime now, TierState& out) {
         return;
     }
     const auto& operation = *progress.operation;
-    out.operations.push_back({{"kind", operation.kind},
-                              {"set", operation.set},
-                              {"step", operation.step},
-                              {"message", operation.message},
-                              {"startedAt", base::formatTime(operation.startedAt)},
-                              {"deadline", base::formatTime(operation.deadline)},
-                              {"parameters", operation.parameters}});
+    out.operations.push_back(operation);
     if (operation.running()) {
         out.hasOwnTimeout = true;
-        sooner(out.requeueAfter, untilAfter(operation.deadline, now));
+        sooner(out.requeueAfter, untilAfter(operation.deadline.value_or(now), now));
     } else if (progress.justEnded) {
-        out.events.push_back({.warning = operation.step == kFailed,
-                              .reason = operation.kind + operation.step,
-                              .action = operation.kind,
+        out.events.push_back({.warning = operation.isAt(OperationStep::Failed),
+                              .reason = api::word(operation.kind) + operation.step,
+                              .action = api::word(operation.kind),
                               .note = operation.set + ": " + operation.message});
     }
 }
 
-void reportObserved(const api::ScalableApp& app, const ObservedWork& work, base::WallTime now,
+void reportObserved(const api::ScalableApp& app, Operation work, base::WallTime now,
                     TierState& out) {
-    const auto key = work.set + "/" + base::lowerCase(work.kind);
-    const auto before = recordedOperation(app, key);
-    out.operations.push_back({{"kind", work.kind},
-                              {"set", key},
-                              {"step", work.step},
-                              {"message", work.message},
-                              {"startedAt", base::formatTime(before ? before->startedAt : now)}});
+    work.set += "/" + base::lowerCase(api::word(work.kind));
+    const auto before = recordedOperation(app, work.set);
+    work.startedAt = before ? before->startedAt : now;
+    out.operations.push_back(std::move(work));
 }
 
 }  // namespace plan

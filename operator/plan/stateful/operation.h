@@ -10,7 +10,7 @@
 // keeps the last one until the next begins.
 #pragma once
 
-#include <map>
+#include <chrono>
 #include <optional>
 #include <string>
 
@@ -20,23 +20,9 @@
 
 namespace plan {
 
-// The last step of every operation is one of these.
-inline constexpr const char* kSucceeded = "Succeeded";
-inline constexpr const char* kFailed = "Failed";
-
-struct Operation {
-    std::string kind;  // such as "Switchover"
-    std::string set;   // the MemberSet::name of the affected set
-    std::string step;
-    std::string message;
-    base::WallTime startedAt;
-    base::WallTime deadline;
-    std::map<std::string, std::string> parameters = {};
-
-    bool running() const { return step != kSucceeded && step != kFailed; }
-    std::string parameter(const std::string& name) const;
-    Operation at(std::string nextStep, std::string nextMessage) const;
-};
+using Operation = api::OperationStatus;
+using api::OperationKind;
+using api::OperationStep;
 
 struct Progress {
     std::optional<Operation> operation;  // the state to record in the status
@@ -48,6 +34,9 @@ struct Progress {
 
 std::optional<Operation> recordedOperation(const api::ScalableApp& app, const std::string& set);
 
+// Returns an operation that begins at `now` and fails after `timeout`.
+Operation begun(Operation operation, base::WallTime now, std::chrono::seconds timeout);
+
 // Combines the `recorded` state with `next`, the state that the operation's own logic derived from
 // it. An operation that is past its deadline fails here.
 Progress advance(const std::optional<Operation>& recorded, std::optional<Operation> next,
@@ -56,17 +45,10 @@ Progress advance(const std::optional<Operation>& recorded, std::optional<Operati
 // Adds the operation to the status, with an event when it ends and a requeue for its deadline.
 void report(const Progress& progress, base::WallTime now, TierState& out);
 
-// Work that the set's pods carry out and record themselves, such as a move of a shard.
-struct ObservedWork {
-    std::string kind;
-    std::string set;
-    std::string step;
-    std::string message;
-};
-
-// Adds the work to `status.operations`, without a deadline. The item's `set` is "SET/kind", so that
-// it does not replace the set's own operation, and an older operator does not try to resume it.
-void reportObserved(const api::ScalableApp& app, const ObservedWork& work, base::WallTime now,
+// Adds work that the set's pods carry out and record themselves, such as a move of a shard, to
+// `status.operations`. The item has no deadline. Its `set` is "SET/kind", so that it does not replace
+// the set's own operation, and an older operator does not try to resume it.
+void reportObserved(const api::ScalableApp& app, Operation work, base::WallTime now,
                     TierState& out);
 
 }  // namespace plan

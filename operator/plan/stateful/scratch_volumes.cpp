@@ -3,6 +3,7 @@
 #include <string>
 
 #include "api/object.h"
+#include "base/text.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
 
@@ -15,14 +16,14 @@ constexpr const char* kEvictableVolumes =
 // Lists the operator's own emptyDir volumes. They are matched by name, because a volume from
 // `overrides` may hold data that the user wants to keep.
 std::string scratchVolumesOf(const base::Json& pod) {
-    std::string out;
+    std::vector<std::string> names;
     for (const auto& volume : base::arrayAt(pod, "/spec/volumes")) {
         const auto name = base::viewAt(volume, "/name");
         if (volume.contains("emptyDir") && (name == "patroni" || name == "tmp" || name == "data")) {
-            out.append(out.empty() ? "" : ",").append(name);
+            names.emplace_back(name);
         }
     }
-    return out;
+    return base::join(names, ",");
 }
 
 }  // namespace

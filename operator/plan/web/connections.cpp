@@ -49,15 +49,6 @@ int64_t mostConnectionsOfAPod(const ConnectionsByAddress& connections, const Obs
     return out;
 }
 
-// Returns the recorded counts if they belong to the current release, as another may have other pool
-// sizes.
-Json recordedConnections(const api::ScalableApp& app) {
-    const auto* before = base::at(app.remembered.scaling, "/connections");
-    return before != nullptr && base::viewAt(*before, "/release") == canaryReleaseId(app)
-               ? *before
-               : Json::object();
-}
-
 }  // namespace
 
 std::vector<PodRequest> connectionPolls(const api::ScalableApp& app, const Observed& observed) {
@@ -93,7 +84,11 @@ void reportConnections(const api::ScalableApp& app, const Observed& observed, Ti
     if (!app.database) {
         return;
     }
-    Json record = recordedConnections(app);
+    auto& status = out.summary.web.edit();
+    auto record = app.status.web->scaling->connections;
+    if (record && record->release != canaryReleaseId(app)) {
+        record.reset();  // another release may have other pool sizes
+    }
     ConnectionsByAddress connections;
     for (const auto& [pod, answer] : answersTo(observed, kConnectionsPoll)) {
         addConnectionsIn(*answer, connections);
@@ -104,17 +99,16 @@ void reportConnections(const api::ScalableApp& app, const Observed& observed, Ti
         const int64_t workers = mostConnectionsOfAPod(connections, observed, "workers");
         // An autoscaler adds pods only under load. Without an autoscaler, the count never grows
         // with the load, so every count is treated as one under load.
-        const bool underLoad =
-            base::boolAt(record, "/underLoad") == true || !app.web.autoscaling ||
-            countAt(&out.summary, "/ready") >
-                std::max(leastPods(app), countAt(&out.summary, "/scaling/scheduleMinReplicas"));
-        record = {{"release", canaryReleaseId(app)},
-                  {"web", std::max(web, countAt(&record, "/web"))},
-                  {"workers", std::max(workers, countAt(&record, "/workers"))},
-                  {"underLoad", underLoad}};
+        const int64_t unloaded =
+            std::max(leastPods(app), status.scaling->scheduleMinReplicas.value_or(0));
+        record = api::PodConnections{
+            .release = canaryReleaseId(app),
+            .web = std::max(web, record->web),
+            .workers = std::max(workers, record->workers),
+            .underLoad = record->underLoad || !app.web.autoscaling || status.ready > unloaded};
     }
-    if (!record.empty()) {
-        out.summary["scaling"]["connections"] = std::move(record);
+    if (record) {
+        status.scaling.edit().connections = record;
     }
 }
 

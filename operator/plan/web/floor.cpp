@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <cmath>
+#include <format>
 
 #include "api/condition.h"
+#include "base/text.h"
 #include "plan/common/apportion.h"
 #include "plan/common/children.h"
 #include "plan/common/load_minimum.h"
@@ -56,19 +58,25 @@ RequestTarget requestTargetOf(const api::ScalableApp& app) {
             .most = app.web.autoscaling->maxReplicas};
 }
 
-int64_t lastRequestFloor(const api::ScalableApp& app) {
-    return requestTargetOf(app).bounded(
-        base::intAt(app.remembered.scaling, "/requestMinReplicas").value_or(0));
+// Returns the scaling status of the last plan. If the status is lost, the autoscalers' annotation
+// has the floor. Tier::recover cannot restore it, because creating `status.web` would hide the loss.
+api::Part<api::ScalingStatus> lastScaling(const api::ScalableApp& app, const Observed& observed) {
+    auto out = app.status.web->scaling;
+    if (!app.status.web && app.scalesByRequests()) {
+        for (const auto* child : childrenOf(observed, kWebTier)) {
+            if (const auto total = loadMinimumOf(*child)) {
+                out.edit().requestMinReplicas = total;
+            }
+        }
+    }
+    return out;
 }
 
-std::optional<base::WallTime> rememberedTime(const api::ScalableApp& app, const char* pointer) {
-    base::WallTime time;
-    return base::parseTime(base::textAt(app.remembered.scaling, pointer), time)
-               ? std::optional(time)
-               : std::nullopt;
+int64_t lastRequestFloor(const api::ScalableApp& app, const Observed& observed) {
+    return requestTargetOf(app).bounded(lastScaling(app, observed)->requestMinReplicas.value_or(0));
 }
 
-int64_t askedWebPods(const Observed& observed) {
+int64_t desiredWebPods(const Observed& observed) {
     int64_t out = 0;
     for (const auto* child : childrenOf(observed, kWebTier)) {
         out += base::viewAt(*child, "/kind") == "Deployment" ? countAt(child, "/spec/replicas") : 0;
@@ -76,21 +84,20 @@ int64_t askedWebPods(const Observed& observed) {
     return out;
 }
 
-// Returns `status.web.scaling.held`, or null if the floor may rise.
-base::Json heldSummary(const api::ScalableApp& app, const Observed& observed, int64_t pods) {
-    if (const auto hold = scalingHold(app, observed, pods)) {
-        return {{"tier", hold->tier},
-                {"reason", hold->reason},
-                {"message", "requests pile up, but more web pods would not help: " + hold->tier +
-                                ": " + hold->message}};
+// Returns the hold on the floor, which is absent if the floor may rise.
+api::Part<api::ScalingHold> currentHold(const api::ScalableApp& app, const Observed& observed,
+                                        int64_t pods) {
+    if (auto hold = scalingHold(app, observed, pods)) {
+        hold->message = std::format("requests pile up, but more web pods would not help: {}: {}",
+                                    hold->tier, hold->message);
+        return *hold;
     }
-    const auto* before = base::at(app.remembered.scaling, "/held");
-    const auto clearedAt = rememberedTime(app, "/held/clearedAt").value_or(observed.now);
-    if (before == nullptr || observed.now >= clearedAt + kHoldAfterCause) {
-        return nullptr;
+    auto out = app.status.web->scaling->held;
+    const auto clearedAt = out->clearedAt.value_or(observed.now);
+    if (!out || observed.now >= clearedAt + kHoldAfterCause) {
+        return {};
     }
-    auto out = *before;
-    out["clearedAt"] = base::formatTime(clearedAt);
+    out.edit().clearedAt = clearedAt;
     return out;
 }
 
@@ -98,28 +105,27 @@ base::Json heldSummary(const api::ScalableApp& app, const Observed& observed, in
 // floor at most doubles in any 15 s, except in a surge.
 int64_t riseTowards(int64_t wanted, const std::optional<Surge>& surge, const api::ScalableApp& app,
                     const Observed& observed, WebFloor& out) {
-    const int64_t floor = lastRequestFloor(app);
-    const int64_t pods = std::max(floor, askedWebPods(observed));
-    if (auto held = heldSummary(app, observed, pods); !held.is_null()) {
-        out.summary["held"] = std::move(held);
+    const int64_t floor = lastRequestFloor(app, observed);
+    const int64_t pods = std::max(floor, desiredWebPods(observed));
+    auto& status = out.status.edit();
+    status.held = currentHold(app, observed, pods);
+    if (status.held) {
         sooner(out.requeueAfter, kCheckHoldEvery);
         return floor;
     }
-    auto raisedAt = rememberedTime(app, "/raisedAt");
+    auto& raisedAt = status.raisedAt;
     int64_t from = raisedAt && observed.now < *raisedAt + kDoublingPeriod
-                       ? base::intAt(app.remembered.scaling, "/raisedFrom").value_or(pods)
+                       ? status.raisedFrom.value_or(pods)
                        : pods;
     int64_t raised = std::max(floor, std::min(wanted, 2 * from));
     if (surge) {
         raised = std::max(raised, surge->pods);
         from = std::max(from, raised / 2);  // the surge's pods get a whole period to start
-        out.summary["surge"] = {{"at", base::formatTime(observed.now)},
-                                {"podRequestsPerMinute", surge->podRequestsPerMinute}};
+        status.surge = api::Surge{observed.now, surge->podRequestsPerMinute};
     }
     if (raised > floor) {
         raisedAt = std::chrono::ceil<std::chrono::seconds>(observed.now);
-        out.summary["raisedAt"] = base::formatTime(*raisedAt);
-        out.summary["raisedFrom"] = from;
+        status.raisedFrom = from;
     }
     if (raised < wanted && raisedAt) {
         sooner(out.requeueAfter, untilAfter(*raisedAt + kDoublingPeriod, observed.now));
@@ -129,15 +135,15 @@ int64_t riseTowards(int64_t wanted, const std::optional<Surge>& surge, const api
 
 // Returns true while the floor must not fall, because the peak does not show the last surge yet.
 bool keepLastSurge(const api::ScalableApp& app, const Observed& observed, WebFloor& out) {
-    const auto at = rememberedTime(app, "/surge/at");
+    const auto& surge = app.status.web->scaling->surge;
     const auto kept =
         std::max(kSurgeKeptAtLeast,
                  std::chrono::seconds(app.web.autoscaling->scaleDownStabilizationSeconds));
-    if (!at || observed.now >= *at + kept) {
+    if (!surge || observed.now >= surge->at + kept) {
         return false;
     }
-    out.summary["surge"] = app.remembered.scaling.at("surge");
-    sooner(out.requeueAfter, untilAfter(*at + kept, observed.now));
+    out.status.edit().surge = surge;
+    sooner(out.requeueAfter, untilAfter(surge->at + kept, observed.now));
     return true;
 }
 
@@ -151,12 +157,9 @@ std::optional<Surge> surgeAbove(int64_t floor, const api::ScalableApp& app,
 }
 
 int64_t requestFloor(const api::ScalableApp& app, const Observed& observed, WebFloor& out) {
-    for (const char* key : {"raisedAt", "raisedFrom"}) {
-        if (app.remembered.scaling.contains(key)) {
-            out.summary[key] = app.remembered.scaling.at(key);
-        }
-    }
-    const int64_t before = lastRequestFloor(app);
+    out.status.edit().raisedAt = app.status.web->scaling->raisedAt;
+    out.status.edit().raisedFrom = app.status.web->scaling->raisedFrom;
+    const int64_t before = lastRequestFloor(app, observed);
     const int64_t least = keepLastSurge(app, observed, out) ? before : 0;
     const auto level = observed.levels.find(kRequestsGauge);
     if (level == observed.levels.end() || app.maintenance.enabled) {
@@ -189,33 +192,34 @@ std::optional<WebFloor> floorOf(const api::ScalableApp& app, const Observed& obs
     if (!hasFloor(app)) {
         return std::nullopt;
     }
+    using enum api::MinimumSource;
     WebFloor out{.replicas = leastPods(app),
-                 .from = leastPods(app) > app.web.leastReplicas() ? "Zones" : "Spec"};
+                 .from = leastPods(app) > app.web.leastReplicas() ? Zones : Spec};
     if (app.management == api::Management::Observe) {
-        out.summary = app.remembered.scaling;
-        out.summary.erase("held");
+        out.status = lastScaling(app, observed);
+        if (out.status) {
+            out.status.edit().held.reset();
+        }
     } else {
         if (app.scalesByRequests()) {
-            const int64_t floor = requestFloor(app, observed, out);
-            out.summary["requestMinReplicas"] = floor;
+            out.status.edit().requestMinReplicas = requestFloor(app, observed, out);
         }
         auto scheduled = scheduledMinimum(app, observed);
         if (scheduled.replicas > 0) {
-            out.summary["scheduleMinReplicas"] = scheduled.replicas;
+            out.status.edit().scheduleMinReplicas = scheduled.replicas;
         }
         sooner(out.requeueAfter, scheduled.requeueAfter);
         out.problem = std::move(scheduled.problem);
     }
-    const auto raise = [&](const char* pointer, const char* from) {
-        const auto pods =
-            std::min(base::intAt(out.summary, pointer).value_or(0), app.web.mostReplicas());
+    const auto raise = [&](std::optional<int64_t> minimum, api::MinimumSource from) {
+        const auto pods = std::min(minimum.value_or(0), app.web.mostReplicas());
         if (pods > out.replicas) {
             out.replicas = pods;
             out.from = from;
         }
     };
-    raise("/scheduleMinReplicas", "Schedule");
-    raise("/requestMinReplicas", "Requests");
+    raise(out.status->scheduleMinReplicas, Schedule);
+    raise(out.status->requestMinReplicas, Requests);
     return out;
 }
 
@@ -231,16 +235,16 @@ int64_t shareOfFloor(const api::ScalableApp& app, const WebFloor& floor, const H
 
 std::string floorRules(const api::ScalableApp& app) {
     const auto& scaling = *app.web.autoscaling;
-    std::string out;
+    std::vector<std::string> rules;
     if (scaling.targetConcurrentRequests) {
-        out = std::to_string(*scaling.targetConcurrentRequests) + " requests in flight per pod";
+        rules.push_back(
+            std::format("{} requests in flight per pod", *scaling.targetConcurrentRequests));
     }
     for (const auto& schedule : scaling.schedules) {
-        out += (out.empty() ? "" : "; ") + std::to_string(schedule.minReplicas) + " pods for " +
-               std::to_string(schedule.minutes) + " minutes from " + schedule.start + " " +
-               schedule.timeZone;
+        rules.push_back(std::format("{} pods for {} minutes from {} {}", schedule.minReplicas,
+                                    schedule.minutes, schedule.start, schedule.timeZone));
     }
-    return out;
+    return base::join(rules, "; ");
 }
 
 bool requestsNeedMorePods(const api::ScalableApp& app, const Observed& observed) {
@@ -255,23 +259,20 @@ void reportFloor(const api::ScalableApp& app, const Observed& observed, TierStat
     if (!floor) {
         return;
     }
-    if (!floor->summary.empty()) {
-        out.summary["scaling"] = floor->summary;
-    }
-    out.effective["minReplicas"] = floor->replicas;
-    out.effective["minReplicasFrom"] = floor->from;
+    out.summary.web.edit().scaling = floor->status;
+    auto& effective = out.summary.effective.edit().web.edit();
+    effective.minReplicas = floor->replicas;
+    effective.minReplicasFrom = floor->from;
     sooner(out.requeueAfter, floor->requeueAfter);
-    const auto* held = base::at(floor->summary, "/held");
-    if (held == nullptr) {
+    const auto& held = floor->status->held;
+    if (!held) {
         return;
     }
-    const auto message = base::textAt(*held, "/message");
-    out.conditions.push_back({.type = kScalingHeld,
-                              .value = true,
-                              .reason = base::textAt(*held, "/reason"),
-                              .message = message});
+    const auto& message = held->message;
+    out.conditions.push_back(
+        {.type = kScalingHeld, .value = true, .reason = held->reason, .message = message});
     out.warnings.push_back({.reason = kScalingHeld, .message = message});
-    if (api::findCondition(app.conditions, kScalingHeld) == nullptr) {
+    if (api::findCondition(app.status.conditions, kScalingHeld) == nullptr) {
         out.events.push_back(
             {.warning = true, .reason = kScalingHeld, .action = "Scale", .note = message});
     }
@@ -288,7 +289,8 @@ std::vector<PodRequest> floorPolls(const api::ScalableApp& app, const Observed& 
         .read = requestsIn,
         .peakOver = std::chrono::seconds(app.web.autoscaling->scaleDownStabilizationSeconds),
         .digest =
-            [target = requestTargetOf(app), floor = lastRequestFloor(app)](const Level& level) {
+            [target = requestTargetOf(app),
+             floor = lastRequestFloor(app, observed)](const Level& level) {
                 const bool maySurge =
                     floor < target.most && level.rates && looksLikeSurge(*level.rates);
                 return std::to_string(target.nextFloor(floor, level)) +
@@ -302,17 +304,6 @@ std::vector<PodRequest> floorPolls(const api::ScalableApp& app, const Observed& 
         out.push_back(std::move(poll));
     }
     return out;
-}
-
-void recoverFloor(const api::ScalableApp& app, const Observed& observed, api::Remembered& out) {
-    if (!app.scalesByRequests() || app.remembered.planned) {
-        return;
-    }
-    for (const auto* child : childrenOf(observed, kWebTier)) {
-        if (const auto total = loadMinimumOf(*child)) {
-            out.scaling["requestMinReplicas"] = *total;
-        }
-    }
 }
 
 }  // namespace plan

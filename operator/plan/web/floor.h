@@ -19,8 +19,8 @@ inline constexpr const char* kRequestsGauge = "web/requests";
 
 struct WebFloor {
     int64_t replicas = 0;  // the total for all zones
-    const char* from = "Spec";
-    base::Json summary = base::Json::object();  // the value of `status.web.scaling`
+    api::MinimumSource from = api::MinimumSource::Spec;
+    api::Part<api::ScalingStatus> status = {};
     std::optional<std::chrono::milliseconds> requeueAfter = {};
     std::optional<Cause> problem = {};
 };
@@ -45,6 +45,5 @@ bool requestsNeedMorePods(const api::ScalableApp& app, const Observed& observed)
 
 void reportFloor(const api::ScalableApp& app, const Observed& observed, TierState& out);
 std::vector<PodRequest> floorPolls(const api::ScalableApp& app, const Observed& observed);
-void recoverFloor(const api::ScalableApp& app, const Observed& observed, api::Remembered& out);
 
 }  // namespace plan

@@ -17,6 +17,8 @@
 namespace plan {
 namespace {
 
+using api::ScalingHold;
+
 constexpr const char* kWaitsPoll = "web/waits";
 
 // Returns the sum of the figure at `pointer` over all database members and poolers that report it.
@@ -49,7 +51,7 @@ std::optional<ScalingHold> serverThatIsDown(const api::ScalableApp& app) {
                                   Server{"PoolerReady", kPoolerTier, "PoolerNotServing"},
                                   Server{"CacheReady", "cache", "CacheNotServing"}};
     for (const auto& server : kServers) {
-        const auto* condition = api::findCondition(app.conditions, server.condition);
+        const auto* condition = api::findCondition(app.status.conditions, server.condition);
         if (condition != nullptr && condition->status == api::kFalse) {
             return ScalingHold{
                 server.tier, server.reason,

@@ -4,7 +4,6 @@
 
 #include <cstdint>
 #include <optional>
-#include <string>
 #include <vector>
 
 #include "api/scalable_app.h"
@@ -12,17 +11,13 @@
 
 namespace plan {
 
-struct ScalingHold {
-    std::string tier;
-    std::string reason;   // a condition reason, in CamelCase
-    std::string message;  // has no figures, which would cause a status write at every reconcile
-};
-
 // Returns the polls for waiting database sessions. Their responses cause no reconcile, because they
 // matter only when the floor is about to rise.
 std::vector<PodRequest> holdPolls(const api::ScalableApp& app, const Observed& observed);
 
-std::optional<ScalingHold> scalingHold(const api::ScalableApp& app, const Observed& observed,
-                                       int64_t webPods);
+// Returns the reason, if any. Its message has no figures, which would cause a status write at every
+// reconcile.
+std::optional<api::ScalingHold> scalingHold(const api::ScalableApp& app, const Observed& observed,
+                                            int64_t webPods);
 
 }  // namespace plan

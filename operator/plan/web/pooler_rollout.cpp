@@ -1,12 +1,12 @@
 #include "plan/web/pooler_rollout.h"
 
 #include <algorithm>
-#include <charconv>
 #include <chrono>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "base/decimal.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
 #include "plan/common/requeue.h"
@@ -38,7 +38,7 @@ std::optional<FullSlots> recordedFullSlots(const Json& deployment) {
     if (separator == std::string::npos || !base::parseTime(text.substr(separator + 1), out.since)) {
         return std::nullopt;
     }
-    std::from_chars(text.data(), text.data() + separator, out.readyPods);
+    out.readyPods = base::leadingNumber(text).value_or(0);
     return out;
 }
 

@@ -6,9 +6,10 @@ namespace plan {
 
 // The status remembers the last two images that were rolled out completely.
 void reportRelease(const api::ScalableApp& app, const std::string& templateImage, TierState& out) {
-    auto image = app.remembered.release.image;
-    auto previous = app.remembered.release.previousImage;
-    auto target = app.remembered.release.targetImage;
+    auto& web = out.summary.web.edit();
+    auto& image = web.image = app.status.web->image;
+    auto& previous = web.previousImage = app.status.web->previousImage;
+    auto& target = web.targetImage = app.status.web->targetImage;
     const auto add = [&](const char* reason, const std::string& note) {
         out.events.push_back({.reason = reason, .action = "Release", .note = "web: " + note});
     };
@@ -26,12 +27,6 @@ void reportRelease(const api::ScalableApp& app, const std::string& templateImage
                templateImage != target) {
         target = templateImage;
         add("ReleaseStarted", target + " is replacing " + image);
-    }
-    for (const auto& [field, value] :
-         {std::pair{"image", image}, {"previousImage", previous}, {"targetImage", target}}) {
-        if (!value.empty()) {
-            out.summary[field] = value;
-        }
     }
 }
 

@@ -52,16 +52,13 @@ ScheduledMinimum scheduledMinimum(const api::ScalableApp& app, const Observed& o
         const auto zone = observed.timeZones.find(schedules[i].timeZone);
         // The kubectl plugin loads no time zones, and uses the operator's result from the status.
         if (zone == observed.timeZones.end()) {
-            return {.replicas =
-                        base::intAt(app.remembered.scaling, "/scheduleMinReplicas").value_or(0)};
+            return {.replicas = app.status.web->scaling->scheduleMinReplicas.value_or(0)};
         }
         const auto wrong = addSchedule(schedules[i], zone->second, observed.now, out);
         if (!wrong.empty() && !out.problem) {
             out.problem =
                 Cause{.reason = kInvalidSchedule,
-                      .subject = "",
                       .detail = "`web.autoscaling.schedules[" + std::to_string(i) + "]." + wrong,
-                      .since = "",
                       .needsHelp = true};
         }
     }

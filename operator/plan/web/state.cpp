@@ -1,17 +1,20 @@
 #include "plan/web/state.h"
 
 #include <algorithm>
+#include <format>
 #include <set>
 
 #include "api/condition.h"
 #include "api/labels.h"
 #include "api/object.h"
+#include "base/text.h"
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/requests.h"
 #include "plan/common/requeue.h"
 #include "plan/common/rollout.h"
 #include "plan/common/web_groups.h"
+#include "plan/common/worst_cause.h"
 #include "plan/pod/web_pods.h"
 #include "plan/recreate/stop.h"
 #include "plan/web/connections.h"
@@ -126,20 +129,6 @@ Web webOf(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
-// Of the causes of several parts: what needs help before what is known before what only starts.
-std::optional<Cause> worstCause(const std::vector<Part>& parts) {
-    auto weight = [](const Cause& cause) {
-        return (cause.needsHelp ? 2 : 0) + (cause.starting ? 0 : 1);
-    };
-    std::optional<Cause> out;
-    for (const auto& part : parts) {
-        if (part.cause && (!out || weight(*part.cause) > weight(*out))) {
-            out = part.cause;
-        }
-    }
-    return out;
-}
-
 std::string doingOf(const Web& web) {
     for (const auto& part : web.parts) {
         if (!part.doing.empty()) {
@@ -172,50 +161,35 @@ std::vector<SinglePoint> singlePoints(const ScalableApp& app, const Web& web) {
     return sharedPlaces(kWebTier, web.readyPods);
 }
 
-Json effectiveOf(const ScalableApp& app) {
-    Json out;
+void reportEffective(const ScalableApp& app, api::Part<api::Effective>& out) {
     if (!app.web.replicas && !app.web.autoscaling) {
-        out["replicas"] = app.web.leastReplicas();
+        out.edit().web.edit().replicas = app.web.leastReplicas();
     }
     if (leastPods(app) != app.web.leastReplicas()) {
-        out["minReplicas"] = leastPods(app);
+        out.edit().web.edit().minReplicas = leastPods(app);
     }
     if (needsCpuRequest(app)) {
-        out["cpuRequest"] = kDefaultCpuRequest;
+        out.edit().web.edit().cpuRequest = kDefaultCpuRequest;
     }
-    return out;
-}
-
-std::string selectorText(const ScalableApp& app) {
-    return std::string(api::kAppLabel) + "=" + app.name + "," + api::kTierLabel + "=" + kWebTier;
 }
 
 // --- zones
 
-Json zoneJson(const std::string& name, int64_t weight, const Part* part) {
-    return {{"name", name},
-            {"weight", weight},
-            {"replicas", part == nullptr ? 0 : part->replicas},
-            {"ready", part == nullptr ? 0 : part->ready}};
-}
-
-const Part* partIn(const std::vector<Part>& parts, const std::string& zone) {
-    auto found = std::find_if(parts.begin(), parts.end(),
-                              [&](const Part& part) { return part.group.zone == zone; });
-    return found == parts.end() ? nullptr : &*found;
-}
-
-Json zonesJson(const ScalableApp& app, const Web& web) {
-    auto out = Json::array();
-    std::set<std::string> named;
+std::vector<api::ZoneStatus> zoneStatuses(const ScalableApp& app, const Web& web) {
+    std::vector<api::ZoneStatus> out;
     for (const auto& zone : app.zones) {
-        named.insert(zone.name);
-        out.push_back(zoneJson(zone.name, zone.weight,
-                               partIn(zone.weight > 0 ? web.parts : web.leaving, zone.name)));
+        const auto& parts = zone.weight > 0 ? web.parts : web.leaving;
+        const auto part =
+            std::ranges::find(parts, zone.name, [](const Part& one) { return one.group.zone; });
+        out.push_back({.name = zone.name,
+                       .weight = zone.weight,
+                       .replicas = part == parts.end() ? 0 : part->replicas,
+                       .ready = part == parts.end() ? 0 : part->ready});
     }
     for (const auto& part : web.leaving) {
-        if (!part.group.zone.empty() && !named.contains(part.group.zone)) {
-            out.push_back(zoneJson(part.group.zone, 0, &part));
+        const auto& zone = part.group.zone;
+        if (!zone.empty() && !std::ranges::contains(app.zones, zone, &api::Zone::name)) {
+            out.push_back({.name = zone, .replicas = part.replicas, .ready = part.ready});
         }
     }
     return out;
@@ -251,7 +225,7 @@ ExtraCondition zonesCondition(const Web& web) {
 }
 
 void tellOfLost(const ScalableApp& app, const ExtraCondition& now, TierState& out) {
-    const auto* before = api::findCondition(app.conditions, kZonesCondition);
+    const auto* before = api::findCondition(app.status.conditions, kZonesCondition);
     bool was = before != nullptr && before->reason == kZoneLost;
     bool is = now.reason == kZoneLost;
     if (was != is) {
@@ -266,10 +240,10 @@ void putZones(const ScalableApp& app, const Web& web, TierState& out) {
     if (app.zones.empty()) {
         return;
     }
-    auto satisfied = std::count_if(web.parts.begin(), web.parts.end(),
-                                   [](const Part& part) { return part.satisfied(); });
-    out.summary["zones"] = zonesJson(app, web);
-    out.summary["zoneSummary"] = std::to_string(satisfied) + "/" + std::to_string(web.parts.size());
+    auto& status = out.summary.web.edit();
+    status.zones = zoneStatuses(app, web);
+    status.zoneSummary =
+        std::format("{}/{}", std::ranges::count_if(web.parts, &Part::satisfied), web.parts.size());
     out.conditions.push_back(zonesCondition(web));
     tellOfLost(app, out.conditions.back(), out);
 }
@@ -342,19 +316,6 @@ void warnOfSettingsOutOfReach(const ScalableApp& app, TierState& out) {
     }
 }
 
-// --- for people
-
-// ", zones z1:2 z2:0 (drained)"
-std::string zonesTold(const base::Json& app) {
-    std::string out;
-    for (const auto& zone : base::arrayAt(app, "/status/web/zones")) {
-        out += (out.empty() ? ", zones " : " ") + base::stringAt(zone, "/name").value_or("") + ":" +
-               std::to_string(base::intAt(zone, "/ready").value_or(0)) +
-               (base::intAt(zone, "/weight") == 0 ? " (drained)" : "");
-    }
-    return out;
-}
-
 }  // namespace
 
 bool lacksMetrics(const Json& autoscaler, base::WallTime now) {
@@ -375,7 +336,9 @@ TierState webState(const ScalableApp& app, const Observed& observed) {
     out.serving = least > 0 && web.sum(&Part::available) >= least;
     out.progress = countOf(ready, wanted) + resizeText(web);
     out.doing = doingOf(web);
-    out.cause = worstCause(web.parts);
+    for (const auto& part : web.parts) {
+        keepWorse(out.cause, part.cause);
+    }
     if (least > 0 && recreateStopsWeb(app)) {
         out.doing = "RollingOut";
         out.progress = "stopped for the release";
@@ -394,14 +357,15 @@ TierState webState(const ScalableApp& app, const Observed& observed) {
     }
     out.settled = out.doing.empty();
     out.requeueAfter = web.requeueAfter;
-    out.summary = {{"replicas", web.sum(&Part::replicas)},
-                   {"ready", ready},
-                   {"selector", selectorText(app)},
-                   {"summary", std::to_string(ready) + "/" + std::to_string(wanted)}};
+    out.summary.web = api::WebStatus{
+        .replicas = web.sum(&Part::replicas),
+        .ready = ready,
+        .selector = std::format("{}={},{}={}", api::kAppLabel, app.name, api::kTierLabel, kWebTier),
+        .summary = std::format("{}/{}", ready, wanted)};
     reportRelease(app, imageOfDeployments(observed), out);
     putZones(app, web, out);
     putScaling(app, observed, out);
-    out.effective = effectiveOf(app);
+    reportEffective(app, out.summary.effective);
     reportFloor(app, observed, out);
     reportConnections(app, observed, out);
     warnOfScaling(app, observed, wanted, out);
@@ -413,9 +377,10 @@ TierState webState(const ScalableApp& app, const Observed& observed) {
 }
 
 std::optional<Hop> webHop(const HopEvidence& seen) {
-    // "2/3": the operator's word for ready and wanted; before it has spoken, what can be seen.
-    auto summary = base::stringAt(seen.app, "/status/web/summary")
-                       .value_or(std::to_string(seen.readyPods) + "/" + std::to_string(seen.pods));
+    const auto& web = *seen.status.web;
+    // The pods are counted here until the operator has written a status.
+    const auto summary =
+        web.summary.empty() ? std::format("{}/{}", seen.readyPods, seen.pods) : web.summary;
     auto asked = base::stringAt(seen.app, "/spec/web/image").value_or("?");
     auto serves = seen.image.empty() ? asked : seen.image;
     Hop hop{.name = kWebTier,
@@ -429,7 +394,12 @@ std::optional<Hop> webHop(const HopEvidence& seen) {
             std::to_string(base::intAt(seen.app, "/spec/web/autoscaling/minReplicas").value_or(1)) +
             " to " + std::to_string(*most);
     }
-    hop.detail += zonesTold(seen.app);
+    if (!web.zones.empty()) {
+        hop.detail += ", zones " + base::join(web.zones, " ", [](const api::ZoneStatus& zone) {
+                          return std::format("{}:{}{}", zone.name, zone.ready,
+                                             zone.weight == 0 ? " (drained)" : "");
+                      });
+    }
     return hop;
 }
 

@@ -84,7 +84,7 @@ std::optional<Surge> surgeOf(const api::ScalableApp& app, const Observed& observ
     // cause a further rise.
     const int64_t best =
         std::max({static_cast<int64_t>(std::lround(60 * rates.served / pods)), int64_t{1},
-                  base::intAt(app.remembered.scaling, "/surge/podRequestsPerMinute").value_or(0)});
+                  app.status.web->scaling->surge->podRequestsPerMinute});
     double needed = 60 * rates.arriving / (kSurgeUtilization * static_cast<double>(best));
     if (!bulkheadsRejectTheExcess(app, rates, pods)) {
         needed = std::min(needed, rates.pending / static_cast<double>(target));

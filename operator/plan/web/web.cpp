@@ -243,7 +243,7 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
     TierIntents out;
     auto children = childrenOf(observed, kWebTier);
     auto handover = handoverOf(app, observed);
-    if (auto until = webAskedUntil(app, observed)) {
+    if (auto until = webTrafficEndsAt(app, observed)) {
         keepPods(handover);
         sooner(out.requeueAfter, untilAfter(*until, observed.now));
     }
@@ -286,7 +286,7 @@ std::vector<PodRequest> webPolls(const ScalableApp& app, const Observed& observe
     return out;
 }
 
-std::vector<TierRow> webRows(const base::Json& app) {
+std::vector<TierRow> webRows(const base::Json& app, const api::AppStatus&) {
     return {{.title = "Web", .engine = base::textAt(app, "/spec/web/image")}};
 }
 
@@ -302,7 +302,6 @@ Tier webTier() {
         .wanted = wanted,
         .intents = intents,
         .state = webState,
-        .recover = recoverFloor,
         .hop = webHop,
         .probePort = kWebPort,
         .polls = webPolls,

@@ -67,7 +67,7 @@ bool backlogIsSilent(const api::Worker& worker, const Observed& observed,
 std::optional<Cause> listProblem(const api::Worker& worker, const Observed& observed) {
     const auto poll = listPollOf(worker);
     const auto lists = listsOf(observed, poll);
-    Cause out{.reason = "BacklogUnknown", .subject = "", .detail = "", .since = ""};
+    Cause out{.reason = "BacklogUnknown"};
     const auto answers = answersTo(observed, poll);
     if (lists.notAList && *lists.notAList < worker.redisLists.size()) {
         out.subject = worker.redisLists[*lists.notAList];

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "api/labels.h"
-#include "base/lower_case.h"
+#include "base/text.h"
 #include "plan/common/children.h"
 #include "plan/common/names.h"
 #include "plan/common/network_policy.h"
@@ -113,7 +113,7 @@ void addHttpWorkerObjects(const ScalableApp& app, const Observed& observed, Tier
         }
         out.objects.push_back(workerService(app, worker));
         out.objects.push_back(workerBudget(app, worker));
-        if (std::ranges::find(ports, worker.http->port) == ports.end()) {
+        if (!std::ranges::contains(ports, worker.http->port)) {
             ports.push_back(worker.http->port);
         }
     }
@@ -130,24 +130,21 @@ void reportHttpWorkers(const ScalableApp& app, const Observed& observed, TierSta
         out.endpoints.push_back(
             {.name = "worker-" + worker.name,
              .address = "http://" + workerName(app, worker) + "." + app.namespace_ + ".svc"});
-        for (auto& point : singlePointsOfWorker(app, worker, observed)) {
-            out.singlePoints.push_back(std::move(point));
-        }
+        out.singlePoints.append_range(singlePointsOfWorker(app, worker, observed));
     }
 }
 
 std::string describeHttpWorkers(const Json& app) {
-    std::string out;
+    std::vector<std::string> workers;
     for (const auto& worker : base::arrayAt(app, "/spec/workers")) {
         if (base::at(worker, "/http") != nullptr) {
             const auto route =
                 base::textAt(worker, "/http/host") + base::textAt(worker, "/http/path");
-            out.append(out.empty() ? "" : ", ")
-                .append(base::textAt(worker, "/name"))
-                .append(route.empty() ? " (internal)" : " at " + route);
+            workers.push_back(base::textAt(worker, "/name") +
+                              (route.empty() ? " (internal)" : " at " + route));
         }
     }
-    return out;
+    return base::join(workers, ", ");
 }
 
 }  // namespace plan

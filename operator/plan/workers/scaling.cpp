@@ -93,7 +93,8 @@ std::optional<base::WallTime> cooldownEnd(const api::WorkerScaling& scaling,
     return span ? std::optional(endOf(scaling, *span)) : std::nullopt;
 }
 
-bool spanIsOver(const api::WorkerScaling& scaling, const std::string& history, base::WallTime now) {
+bool cooldownIsOver(const api::WorkerScaling& scaling, const std::string& history,
+                    base::WallTime now) {
     auto span = spanIn(history);
     return scaling.cooldownSeconds == 0 || (span && isOver(scaling, *span, now));
 }

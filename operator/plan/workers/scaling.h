@@ -37,6 +37,7 @@ std::optional<base::WallTime> cooldownEnd(const api::WorkerScaling& scaling,
                                           const std::string& history);
 
 // Returns whether the cooldown has ended, so that the workers may scale down.
-bool spanIsOver(const api::WorkerScaling& scaling, const std::string& history, base::WallTime now);
+bool cooldownIsOver(const api::WorkerScaling& scaling, const std::string& history,
+                    base::WallTime now);
 
 }  // namespace plan

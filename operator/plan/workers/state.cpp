@@ -1,6 +1,7 @@
 #include "plan/workers/state.h"
 
 #include <algorithm>
+#include <format>
 #include <list>
 
 #include "api/labels.h"
@@ -12,6 +13,7 @@
 #include "plan/common/requests.h"
 #include "plan/common/requeue.h"
 #include "plan/common/rollout.h"
+#include "plan/common/worst_cause.h"
 #include "plan/diff.h"
 #include "plan/pod/config.h"
 #include "plan/queue/backlog.h"
@@ -231,13 +233,6 @@ std::string progressOf(int64_t ready, int64_t wanted, bool blind) {
                  : out;
 }
 
-bool isWorse(const std::optional<Cause>& a, const std::optional<Cause>& b) {
-    auto weight = [](const std::optional<Cause>& cause) {
-        return cause ? 1 + (cause->needsHelp ? 2 : 0) + (cause->starting ? 0 : 1) : 0;
-    };
-    return weight(a) > weight(b);
-}
-
 bool runsSingleton(const Json& child) {
     if (textAt(child, "/kind") != "Pod") {
         return textAt(child, "/spec/strategy/type") == "Recreate";
@@ -265,20 +260,20 @@ TierState workersState(const ScalableApp& app, const Observed& observed) {
     WorkerPart all;
     all.serving = true;
     TierState out;
-    out.summary = Json::object();
+    auto& status = out.summary.workers.edit();
     for (const auto& worker : app.workers) {
         auto part = partOf(app, worker, observed);
         const bool shouldConsume = part.ready > 0 && !worker.queue.empty();
         if (auto deaf =
                 shouldConsume ? unattendedQueue(app, worker, observed, out) : std::nullopt) {
-            part.cause = isWorse(deaf, part.cause) ? deaf : part.cause;
+            keepWorse(part.cause, deaf);
             part.serving = false;
             part.doing = part.doing.empty() ? kNoConsumer : part.doing;
         }
         if (const auto jobs = reportsBacklog(worker, observed)
                                   ? workerBacklog(app, worker, observed)
                                   : std::nullopt) {
-            out.summary["backlogs"].push_back({{"name", worker.name}, {"jobs", *jobs}});
+            status.backlogs.push_back({.name = worker.name, .jobs = *jobs});
         }
         warnOfWorkerMaximum(app, worker, part.wanted, observed, out);
         sooner(all.requeueAfter, part.requeueAfter);
@@ -287,7 +282,7 @@ TierState workersState(const ScalableApp& app, const Observed& observed) {
         all.ready += part.ready;
         all.serving = all.serving && part.serving;
         all.doing = all.doing.empty() ? part.doing : all.doing;
-        all.cause = isWorse(part.cause, all.cause) ? part.cause : all.cause;
+        keepWorse(out.cause, part.cause);
     }
     out.serving = all.serving;
     out.settled = all.doing.empty();
@@ -298,10 +293,9 @@ TierState workersState(const ScalableApp& app, const Observed& observed) {
         out.progress = "stopped for the release";
     }
     out.doing = all.doing;
-    out.cause = all.cause;
-    out.summary.update({{"replicas", all.replicas},
-                        {"ready", all.ready},
-                        {"summary", std::to_string(all.ready) + "/" + std::to_string(all.wanted)}});
+    status.replicas = all.replicas;
+    status.ready = all.ready;
+    status.summary = std::format("{}/{}", all.ready, all.wanted);
     if (all.doing == "RollingOut" && all.wanted > 0 && all.ready >= all.wanted) {
         out.progress += "; new pods must stay ready for `workers[].health.minReadySeconds`";
     }

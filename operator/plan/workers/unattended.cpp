@@ -1,5 +1,6 @@
 #include "plan/workers/unattended.h"
 
+#include <algorithm>
 #include <chrono>
 #include <string>
 
@@ -34,13 +35,13 @@ std::optional<Cause> unattendedQueue(const api::ScalableApp& app, const api::Wor
     int64_t messages = backlogOf(observed, queue).value_or(0);
     // The timer restarts if the backlog shrinks, because a worker that fetches single messages is
     // not listed as a consumer.
-    if (const auto before = app.remembered.unattended.find(worker.name);
-        before != app.remembered.unattended.end() && messages >= before->second.messages) {
-        since = before->second.since;
-        messages = before->second.messages;
+    const auto& recorded = app.status.workers->unattended;
+    if (const auto before = std::ranges::find(recorded, worker.name, &api::UnattendedQueue::name);
+        before != recorded.end() && before->since && messages >= before->messages) {
+        since = *before->since;
+        messages = before->messages;
     }
-    out.summary["unattended"].push_back(
-        {{"name", worker.name}, {"since", base::formatTime(since)}, {"messages", messages}});
+    out.summary.workers.edit().unattended.push_back({worker.name, since, messages});
     if (observed.now < since + kLongestWithoutConsumer) {
         sooner(out.requeueAfter, untilAfter(since + kLongestWithoutConsumer, observed.now));
         return std::nullopt;

@@ -260,7 +260,7 @@ TierIntents workersIntents(const ScalableApp& app, const Observed& observed) {
 bool mayScaleDown(const api::Worker& worker, const Count& present, base::WallTime now) {
     return exceedsFixedCount(worker, present) ||
            (worker.followsBacklog() && (present.replicas > worker.scaling.maxReplicas ||
-                                        spanIsOver(worker.scaling, present.history, now)));
+                                        cooldownIsOver(worker.scaling, present.history, now)));
 }
 
 std::vector<PodRequest> polls(const ScalableApp& app, const Observed& observed) {
@@ -293,8 +293,8 @@ std::vector<const Json*> lingeringWorkers(const ScalableApp& /*app*/, const Obse
     return objectsBehindRoutes(observed);
 }
 
-std::vector<TierRow> workersRows(const base::Json& app) {
-    return rowIfReported(app, kWorkersTier,
+std::vector<TierRow> workersRows(const base::Json& app, const api::AppStatus& status) {
+    return rowIfReported(status, kWorkersTier,
                          {.title = "Workers", .engine = describeHttpWorkers(app)});
 }
 

@@ -14,12 +14,12 @@ std::string nameOf(const base::Json& object) {
 
 // The API server's message for a terminating namespace has been the same since Kubernetes 1.5. The
 // text is matched because the Status has the condition only as the reason of a cause.
-bool namespaceLeaves(const kube::ApiError& error) {
+bool isNamespaceTerminating(const kube::ApiError& error) {
     return error.is(kube::ErrorKind::Forbidden) &&
            error.message.contains("because it is being terminated");
 }
 
-bool oursAlone(const kube::ApiError& error) {
+bool isRetriedSilently(const kube::ApiError& error) {
     return error.is(kube::ErrorKind::Cancelled) || error.is(kube::ErrorKind::NotLeader) ||
            error.is(kube::ErrorKind::Conflict) || error.is(kube::ErrorKind::AlreadyExists) ||
            error.is(kube::ErrorKind::Unauthorized) || error.is(kube::ErrorKind::Malformed) ||
@@ -34,11 +34,11 @@ runtime::Outcome unknownKind(const std::string& apiVersion, const std::string& k
 
 bool fail(const std::string& what, const kube::ApiError& error, Applied& applied,
           const std::string& remedy) {
-    if (namespaceLeaves(error)) {
+    if (isNamespaceTerminating(error)) {
         applied.leaving = true;
         return false;
     }
-    if (oursAlone(error)) {
+    if (isRetriedSilently(error)) {
         applied.retry = runtime::Outcome::retry(error, what);
         return false;
     }

@@ -12,10 +12,10 @@ namespace reconcile {
 std::string nameOf(const base::Json& object);
 
 // Returns whether the request failed because the namespace is being deleted.
-bool namespaceLeaves(const kube::ApiError& error);
+bool isNamespaceTerminating(const kube::ApiError& error);
 
 // Returns true if the user cannot fix the error, so that it is retried and kept out of the status.
-bool oursAlone(const kube::ApiError& error);
+bool isRetriedSilently(const kube::ApiError& error);
 
 runtime::Outcome unknownKind(const std::string& apiVersion, const std::string& kind);
 

@@ -28,7 +28,7 @@ std::string holderOf(const kube::Meta& object) {
 
 // Returns whether the object can be adopted. Only Services and Ingresses without a controller
 // qualify, because clients know them by name. Other kinds can simply be recreated.
-bool canBeGiven(const kube::Meta& object) {
+bool canBeAdopted(const kube::Meta& object) {
     bool known = object.kind == "Service" || object.kind == "Ingress";
     return known &&
            std::ranges::none_of(object.owners, [](const auto& owner) { return owner.controller; });
@@ -41,7 +41,7 @@ Problem conflict(const base::Json& intent, const kube::Meta& current, const kube
     const bool hasData = std::ranges::any_of(seen, [](const base::Json& child) {
         return base::viewAt(child, "/kind") == "PersistentVolumeClaim";
     });
-    std::string otherwise = canBeGiven(current)
+    std::string otherwise = canBeAdopted(current)
                                 ? "; to have it taken over, annotate it with " +
                                       std::string(plan::kAdoptAnnotation) + "=" + app.key.name
                                 : "";
@@ -66,7 +66,8 @@ void findRewrite(const base::Json& intent, const base::Json& before, const base:
     }
 }
 
-void uphold(const base::Json& intent, const std::string& uid, bool written, Applied& applied) {
+void recordConverged(const base::Json& intent, const std::string& uid, bool written,
+                     Applied& applied) {
     bool rewritten = std::ranges::any_of(
         applied.rewritten, [&](const Rewrite& rewrite) { return rewrite.uid == uid; });
     const auto* notes = base::at(intent, "/metadata/annotations");
@@ -74,12 +75,12 @@ void uphold(const base::Json& intent, const std::string& uid, bool written, Appl
         // The hash annotation omits `commonMetadata`, so add it: a change to it must not count as a
         // revert.
         const std::string hash = notes->value(plan::kHashAnnotation, "");
-        applied.upheld.push_back({.object = nameOf(intent),
-                                  .uid = uid,
-                                  .hash = notes->contains(api::kCommonKeysAnnotation)
-                                              ? plan::intentHash(intent.at("metadata")) + hash
-                                              : hash,
-                                  .written = written});
+        applied.converged.push_back({.object = nameOf(intent),
+                                     .uid = uid,
+                                     .hash = notes->contains(api::kCommonKeysAnnotation)
+                                                 ? plan::intentHash(intent.at("metadata")) + hash
+                                                 : hash,
+                                     .written = written});
     }
 }
 
@@ -186,7 +187,7 @@ bool Applier::applyOne(const kube::Meta& app, const plan::Plan& plan, const base
     }
     base::Json room;
     if (!plan::differs(intent, treeOf(*current, seen, room))) {
-        uphold(intent, current->meta().uid, false, applied);
+        recordConverged(intent, current->meta().uid, false, applied);
         return true;
     }
     return write(app, *type, withZeroReplicasIfPlanned(intent, plan), current.get(), context,
@@ -200,7 +201,7 @@ bool Applier::takeOver(const kube::Meta& app, const plan::Plan& plan, const base
                        const runtime::ReconcileContext& context, Applied& applied) const {
     const auto& meta = current.meta();
     auto there = current.json();
-    if (!canBeGiven(meta) || !plan::isGivenTo(there, app.key.name)) {
+    if (!canBeAdopted(meta) || !plan::isGivenTo(there, app.key.name)) {
         applied.problems.push_back(conflict(intent, meta, app, seen));
         return true;
     }
@@ -256,7 +257,7 @@ bool Applier::write(const kube::Meta& app, const kube::ResourceType& type, base:
     if (current != nullptr) {
         findRewrite(intent, current->json(), (*written)->json(), applied);
     }
-    uphold(intent, meta.uid, current != nullptr, applied);
+    recordConverged(intent, meta.uid, current != nullptr, applied);
     context.wrote(Observer::scope(type, meta.key.namespace_), meta.resourceVersion);
     base::logInfo(current == nullptr ? "made" : "changed",
                   {{"kind", type.kind}, {"object", meta.key.str()}});

@@ -72,8 +72,8 @@ bool Applier::patchOne(const kube::Meta& app, const plan::Patch& patch,
     if (error.is(kube::ErrorKind::NotFound)) {
         return true;  // deleted meanwhile, which its watch will report
     }
-    bool passes =
-        namespaceLeaves(error) || oursAlone(error) || error.is(kube::ErrorKind::ServerError);
+    bool passes = isNamespaceTerminating(error) || isRetriedSilently(error) ||
+                  error.is(kube::ErrorKind::ServerError);
     if (passes) {
         return fail(patch.kind + " \"" + patch.name + "\"", error, applied);
     }

@@ -131,7 +131,7 @@ INSTANTIATE_TEST_SUITE_P(
                     Planted{Defect::StatusThroughMain, "TheStatusHasItsOwnDoor"},
                     Planted{Defect::IgnoresPreconditions, "ADeletionHasPreconditions"},
                     Planted{Defect::NoInitialEventsEnd, "AStreamedListEndsWithABookmark"},
-                    Planted{Defect::ForgetsLeavers, "WhatEntersAndLeavesASelection"},
+                    Planted{Defect::OmitsSelectorDeletes, "WhatEntersAndLeavesASelection"},
                     Planted{Defect::SkipsOverPages, "PagesShowOneMoment"},
                     Planted{Defect::FinalizersDoNotHold, "AFinalizerHolds"},
                     Planted{Defect::ExpiredAsEmpty, "AForgottenVersionIsExpired"},

@@ -72,7 +72,7 @@ const FaultCase& faultCase(const std::string& name) {
     throw std::logic_error("no case " + name);
 }
 
-std::vector<FaultCase> faultsThatHold() {
+std::vector<FaultCase> lastingFaults() {
     auto out = faultCases();
     std::erase_if(out, [](const FaultCase& one) {
         const auto* fault = faults::named(*stringAt(one.spec, "/fault/type"));

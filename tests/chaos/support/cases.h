@@ -27,7 +27,7 @@ struct FaultCase {
 const std::vector<FaultCase>& faultCases();
 const FaultCase& faultCase(const std::string& name);
 // Returns the faults that last for a time and have to be reverted.
-std::vector<FaultCase> faultsThatHold();
+std::vector<FaultCase> lastingFaults();
 
 // Creates an application with six pods in three zones, two operators and the experiment "try".
 void prepare(Cluster& cluster, const FaultCase& one);

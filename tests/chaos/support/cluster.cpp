@@ -120,11 +120,11 @@ std::optional<kube::ApiResult<kube::HttpResponse>> Cluster::intercept(
     }
     bool writing = request.method != "GET";
     if (clock.wall() < unreachableUntil) {
-        return kube::ApiResult<kube::HttpResponse>(base::failWith(
+        return kube::ApiResult<kube::HttpResponse>(std::unexpected(
             kube::ApiError{.kind = kube::ErrorKind::Unreachable, .message = "connection refused"}));
     }
     if (dead_ || (writing && dies())) {
-        return kube::ApiResult<kube::HttpResponse>(base::failWith(kube::ApiError{
+        return kube::ApiResult<kube::HttpResponse>(std::unexpected(kube::ApiError{
             .kind = kube::ErrorKind::Unreachable, .message = "the process is dead"}));
     }
     if (!writing && !forbidden.empty() && request.target.find(forbidden) != std::string::npos) {
@@ -365,7 +365,7 @@ void Cluster::moveContainers() {
     for (const auto& pod : server->all(kPods)) {
         auto image = stringAt(pod, "/spec/containers/0/image");
         auto& running = images_[*stringAt(pod, "/metadata/uid")];
-        if (!applicationPod(pod) || !image || kubeletSleeps) {
+        if (!applicationPod(pod) || !image || kubeletIgnoresImages) {
             continue;
         }
         if (!running.empty() && running != *image) {

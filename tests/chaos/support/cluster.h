@@ -93,13 +93,13 @@ class Cluster {
     FakePower power{*this};
     FakePower cable{*this};
     bool enforcesPolicies = true;
-    bool hasCable = true;        // A driver that disconnects nodes is available.
-    bool sharesNodes = true;     // Experiments may hit nodes that other workloads use.
-    bool namesZones = true;      // Application pods carry a zone label.
-    int restarts = 0;            // The number of in-place container restarts.
-    bool kubeletSleeps = false;  // The kubelet ignores changes of a pod's image.
-    std::string injectorFails;   // If set, injectors log this text and exit with 1.
-    int64_t imageUser = 0;       // If not 0, injectors of other users fail and log this UID.
+    bool hasCable = true;               // A driver that disconnects nodes is available.
+    bool sharesNodes = true;            // Experiments may hit nodes that other workloads use.
+    bool namesZones = true;             // Application pods carry a zone label.
+    int restarts = 0;                   // The number of in-place container restarts.
+    bool kubeletIgnoresImages = false;  // The kubelet ignores changes of a pod's image.
+    std::string injectorFails;          // If set, injectors log this text and exit with 1.
+    int64_t imageUser = 0;              // If not 0, injectors of other users fail and log this UID.
     int thawExitCode = 0;
     std::string flushResult = "keys deleted: 7";
     int64_t relayedConnections = 3;  // The count that the twin pod's relay reports.

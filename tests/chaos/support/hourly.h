@@ -79,7 +79,7 @@ class Hourly {
     }
     // Returns the schedule's condition as "Status Reason: message".
     std::string condition(const char* type) const {
-        const auto all = api::parseConditions(base::arrayAt(schedule(), "/status/conditions"));
+        const auto all = api::statusIn<api::StatusConditions>(schedule()).conditions;
         const auto* found = api::findCondition(all, type);
         return found == nullptr ? "" : found->status + " " + found->reason + ": " + found->message;
     }

@@ -90,7 +90,7 @@ class Site : public World {
         runToEnd();
         const auto& status = run.status;
         std::string out =
-            status.verdict ? run::name(*status.verdict) + (" " + status.reason) : "no verdict";
+            status.verdict ? api::word(status.verdict) + " " + status.reason : "no verdict";
         for (const auto& finding : status.findings) {
             out += ", " + finding.reason;
         }

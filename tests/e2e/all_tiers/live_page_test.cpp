@@ -33,7 +33,7 @@ TEST_F(LivePage, ShowsEveryTierAndASwitchoverAndAdviseFindsNoStepDue) {
     base::Json advice;
     EXPECT_TRUE(eventually(90s, "no step is due", [&] {
         const auto advised = plugin({"advise", "shop", "--seconds", "8", "-o", "json"});
-        advice = base::parseJson(advised.out).valueOr({{"error", advised.err}});
+        advice = base::parseJson(advised.out).value_or({{"error", advised.err}});
         // The local cluster's volumes share the machine's disk, however full that is.
         return advised.ok() && std::ranges::all_of(advice["steps"], [](const base::Json& step) {
                    return step["id"] == "DatabaseDisk";

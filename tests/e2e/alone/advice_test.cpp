@@ -20,7 +20,7 @@ class Advice : public VisitedTest {
         std::string answer;
         ASSERT_TRUE(eventually(120s, "the advice is " + id, [&] {
             answer = plugin({"advise", "shop", "--seconds", "15", "-o", "json"}).out;
-            const auto advice = base::parseJson(answer).valueOr(Json::object());
+            const auto advice = base::parseJson(answer).value_or(Json::object());
             for (const auto& one : base::arrayAt(advice, "/steps")) {
                 // The local cluster's volumes share the machine's disk, however full that is.
                 if (one["id"] != "DatabaseDisk") {

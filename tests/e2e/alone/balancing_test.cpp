@@ -124,7 +124,7 @@ class Balancing : public InsideTest {
 
 TEST_F(Balancing, RequestsAreSpreadAndASlowPodIsSpared) {
     constexpr size_t kPods = 8;
-    apply(appYaml("shop", troublesome("replicas: 8")) +
+    apply(appYaml("shop", withTroubleAllowed("replicas: 8")) +
           "  loadBalancer: {algorithm: RoundRobin}\n");
     ASSERT_TRUE(becomesReady("shop", 180s));
     std::map<std::string, std::pair<double, double>> shares;
@@ -148,7 +148,7 @@ TEST_F(Balancing, RequestsAreSpreadAndASlowPodIsSpared) {
 }
 
 TEST_F(Balancing, AFailingPodIsNamedAndReplaced) {
-    apply(appYaml("shop", troublesome("replicas: 3")) +
+    apply(appYaml("shop", withTroubleAllowed("replicas: 3")) +
           "  loadBalancer: {algorithm: RoundRobin}\n");
     ASSERT_TRUE(becomesReady("shop", 180s));
     ASSERT_TRUE(allKnownByName(3));
@@ -169,7 +169,7 @@ TEST_F(Balancing, AFailingPodIsNamedAndReplaced) {
 
 TEST_F(Balancing, ClientsKeepTheirPodAndFewMoveWhenOneComesOrGoes) {
     constexpr int kClients = 120;
-    apply(appYaml("shop", troublesome("replicas: 8")) +
+    apply(appYaml("shop", withTroubleAllowed("replicas: 8")) +
           "  loadBalancer: {algorithm: SourceIPHash}\n");
     ASSERT_TRUE(becomesReady("shop", 180s));
     auto clients = addresses(kClients);
@@ -214,7 +214,7 @@ TEST_F(Balancing, ClientsKeepTheirPodAndFewMoveWhenOneComesOrGoes) {
 
 // Whatever the cluster's DNS keeps; and a pod that goes is asked no more long before it ends.
 TEST_F(Balancing, PodsAreFollowedAsTheyComeAndGo) {
-    apply(appYaml("shop", troublesome("replicas: 2, drainSeconds: 30")) +
+    apply(appYaml("shop", withTroubleAllowed("replicas: 2, drainSeconds: 30")) +
           "  loadBalancer: {algorithm: RoundRobin}\n");
     ASSERT_TRUE(becomesReady("shop", 180s));
     ASSERT_TRUE(allAreAsked(2));
@@ -251,7 +251,7 @@ TEST_F(Balancing, PodsAreFollowedAsTheyComeAndGo) {
 }
 
 TEST_F(Balancing, ZonesGetTheirWeight) {
-    apply(appYaml("shop", troublesome("replicas: 8")) +
+    apply(appYaml("shop", withTroubleAllowed("replicas: 8")) +
           "  zones: [{name: z1, weight: 300}, {name: z2, weight: 100}]\n"
           "  loadBalancer: {algorithm: WeightedRoundRobin}\n");
     ASSERT_TRUE(becomesReady("shop", 180s));

@@ -34,7 +34,7 @@ TEST_F(GrayChaos, AZoneThatIsSwitchedOffFromOutsideIsMeasured) {
         GTEST_SKIP() << "needs the nodes of the local cluster";
     }
     ASSERT_NO_FATAL_FAILURE(start("  zones: [{name: z1}, {name: z2}, {name: z3}]\n"));
-    const ChaosBeside beside("external");  // the one in the cluster may run in that zone
+    const LocalChaosProcess beside("external");  // the one in the cluster may run in that zone
     apply(faulty("zone", "type: External, durationSeconds: 60", "zone: z2", 40));
     const auto phaseIs = [&](const char* phase) {
         return field("chaosrun", "zone-1", "/status/phase") == phase;

@@ -58,7 +58,7 @@ class PowerFaults : public FaultTest {
     void expectZoneIsLostAndComesBack(const std::string& name, const std::string& fault,
                                       const std::string& zone, const std::string& driver) {
         shop();
-        ChaosBeside beside(name);
+        LocalChaosProcess beside(name);
         apply(faulty(name, fault + ", durationSeconds: 25", "zone: " + zone, 25, kSharedNodes));
         EXPECT_TRUE(aNodeIsDead());
         auto run = finished(name, 240s);
@@ -85,7 +85,7 @@ TEST_F(PowerFaults, AZoneIsCutOffUntilTheDeadline) {
 
 TEST_F(PowerFaults, ANodeThatIsOffComesBackByAnAbortThoughTheProcessDiedMeanwhile) {
     shop();
-    ChaosBeside beside("stop");
+    LocalChaosProcess beside("stop");
     apply(faulty("stop", "type: NodeStop, durationSeconds: 150", "tier: Web", 25, kSharedNodes));
     ASSERT_TRUE(aNodeIsDead());
     beside.crash();
@@ -103,7 +103,7 @@ TEST_F(PowerFaults, ANodeThatIsOffComesBackByAnAbortThoughTheProcessDiedMeanwhil
 // As an administrator or a cloud's controller does with a node that does not answer.
 TEST_F(PowerFaults, ANodeWhoseObjectWasDeletedWhileItWasOffComesBack) {
     shop();
-    ChaosBeside beside("deleted");
+    LocalChaosProcess beside("deleted");
     apply(faulty("stop", "type: NodeStop, durationSeconds: 40", "tier: Web", 25, kSharedNodes));
     ASSERT_TRUE(aNodeIsDead());
     auto node = deadNodes()->at(0);

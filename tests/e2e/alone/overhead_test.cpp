@@ -12,7 +12,7 @@ using namespace e2e;
 class Overhead : public InsideTest {
   protected:
     void startBesideABareService(const std::string& tiers, const std::string& web = "replicas: 2") {
-        apply(appYaml("shop", troublesome(web)) + tiers);
+        apply(appYaml("shop", withTroubleAllowed(web)) + tiers);
         apply(
             "apiVersion: v1\nkind: Service\nmetadata: {name: bare}\nspec:\n"
             "  selector: {scalableapp.dev/app: shop, scalableapp.dev/tier: web}\n"
@@ -97,7 +97,7 @@ TEST_F(Overhead, OfAnEdgeHitBesideABareService) {
 }
 
 TEST_F(Overhead, TenThousandMissesAtOnceReachTheOriginOncePerEdge) {
-    apply(appYaml("shop", troublesome("replicas: 1")) +
+    apply(appYaml("shop", withTroubleAllowed("replicas: 1")) +
           "  cdn: {replicasPerZone: 2, paths: [{match: '/static/*', ttlSeconds: 3600}]}\n");
     ASSERT_TRUE(becomesReady("shop", 120s));
     auto edges = pods("cdn");

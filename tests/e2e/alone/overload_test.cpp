@@ -37,7 +37,7 @@ class Overload : public InsideTest {
 
 TEST_F(Overload, InFairOrderNoVisitorFailsAndTheBreakerStaysClosed) {
     // Two pods with four slots each and 200 ms for a request serve 40 requests a second.
-    apply(appYaml("shop", troublesome("replicas: 2")) +
+    apply(appYaml("shop", withTroubleAllowed("replicas: 2")) +
           "  loadBalancer: {replicas: 2, algorithm: RoundRobin}\n"
           "  resilience:\n"
           "    timeoutSeconds: 4\n"

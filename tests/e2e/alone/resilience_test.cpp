@@ -14,7 +14,7 @@ class Resilience : public InsideTest {
   protected:
     // Pods of the web tier and two balancers, with these resilience clauses.
     void start(const std::string& clauses, size_t replicas) {
-        apply(appYaml("shop", troublesome("replicas: " + std::to_string(replicas))) +
+        apply(appYaml("shop", withTroubleAllowed("replicas: " + std::to_string(replicas))) +
               "  loadBalancer: {replicas: 2, algorithm: RoundRobin}\n  resilience: {" + clauses +
               "}\n");
         ASSERT_TRUE(becomesReady("shop", 180s));

@@ -33,7 +33,7 @@ TEST_F(DataChaos, ThePrimarysNodeLosesPowerAndNoWriteIsLost) {
         GTEST_SKIP() << "needs the nodes of the local cluster";
     }
     ASSERT_NO_FATAL_FAILURE(useSharedApplication("pooled", pooledShop()));
-    ChaosBeside beside("primary-node");
+    LocalChaosProcess beside("primary-node");
     const auto run = judged("primary-node", kNodeLoss, 300s).value_or(base::Json::object());
     const auto report = plugin({"chaos", "report", "primary-node-1"}).out;
     std::printf("%s\n", report.c_str());

@@ -59,7 +59,7 @@ class EveryStage : public TwoRegions {
             base::parseJson(pluginIn(site, {"sql", "shop", "--all-shards",
                                             "select buyer from purchases", "-o", "json"})
                                 .out)
-                .valueOr(base::Json());
+                .value_or(base::Json());
         std::multiset<std::string> out;
         for (const auto& shard : base::arrayAt(answer, "/results")) {
             for (const auto& row : base::arrayAt(shard, "/rows")) {

@@ -56,14 +56,14 @@ class Verbs : public e2e::ClusterTest {
     }
 
     Json json(const std::string& script) const {
-        return base::parseJson(output(script + " -o json")).valueOr(Json());
+        return base::parseJson(output(script + " -o json")).value_or(Json());
     }
 
     Json manage(const std::string& method, const std::string& path, const Json& body) const {
         auto result = kubectl({"exec", "shop-rabbitmq-0", "-c", "rabbitmq", "--", "bash", "-c",
                                kManagementRequest, "bash", method, path, base::dumpJson(body)});
         EXPECT_TRUE(result.ok()) << result.err;
-        return base::parseJson(result.out).valueOr(Json());
+        return base::parseJson(result.out).value_or(Json());
     }
 
     Json take(const std::string& mode, int count) const {
@@ -170,7 +170,7 @@ class Verbs : public e2e::ClusterTest {
         EXPECT_EQ(partial.exitCode, 1);
         EXPECT_THAT(partial.err, HasSubstr("`maxLength`"));
         const auto moved =
-            base::intAt(base::parseJson(partial.out).valueOr(Json()), "/requeued").value_or(0);
+            base::intAt(base::parseJson(partial.out).value_or(Json()), "/requeued").value_or(0);
         ASSERT_TRUE(queueHas(moved, 4 - moved));
         const auto back = take("ack_requeue_false", 4);
         EXPECT_EQ(base::textAt(back, "/0/payload"), kBinaryBody);

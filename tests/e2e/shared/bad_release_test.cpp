@@ -19,7 +19,7 @@ TEST_F(BadRelease, IsReportedAndRolledBackExactly) {
     apply(appYaml("shop", "replicas: 1, drainSeconds: 1") + balancer);
     ASSERT_TRUE(becomesReady("shop"));
     const auto good = get("scalableapp", "shop").value()["spec"];
-    apply(appYaml("shop", troublesome("replicas: 1, drainSeconds: 1")) + balancer);
+    apply(appYaml("shop", withTroubleAllowed("replicas: 1, drainSeconds: 1")) + balancer);
     ASSERT_TRUE(isSeen());
     ASSERT_TRUE(becomesReady("shop"));
     troubleAll("errors=100");

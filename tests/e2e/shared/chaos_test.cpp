@@ -147,7 +147,7 @@ TEST_F(PodKill, ASuiteDerivesItsExperimentsAndPrintsAScorecard) {
     // A probe that got no CPU on a busy machine proves nothing, so such a run is repeated.
     for (int attempt = 0; attempt < 3; ++attempt) {
         suite = plugin({"chaos", "suite", "shop", "--only", "web-pod,zone", "-o", "json"}, 180s);
-        card = base::parseJson(suite.out).valueOr({});
+        card = base::parseJson(suite.out).value_or({});
         if (base::textAt(card, "/experiments/0/reason") != "ProbeBlind") {
             break;
         }
@@ -172,7 +172,7 @@ TEST_F(Surge, IsMeasuredAndChargedToTheErrorBudget) {
                                "--surge", "100", "-o", "json"},
                               400s);
     SCOPED_TRACE(suite.out + suite.err);
-    const auto card = base::parseJson(suite.out).valueOr({});
+    const auto card = base::parseJson(suite.out).value_or({});
     EXPECT_EQ(suite.exitCode, 0);
     EXPECT_GE(base::intAt(card, "/experiments/0/loadStep/servedPerSecond").value_or(0), 80);
     EXPECT_EQ(base::boolAt(card, "/experiments/0/loadStep/errorsEnded"), true);

@@ -121,7 +121,7 @@ testing::AssertionResult FaultTest::nothingIsMarked(std::chrono::seconds bound) 
     return eventually(bound, "no node is marked or cordoned", [] { return marks().empty(); });
 }
 
-ChaosBeside::ChaosBeside(const std::string& name)
+LocalChaosProcess::LocalChaosProcess(const std::string& name)
     : log_(std::filesystem::path(environment("E2E_LOGS")) / ("chaos-beside-" + name + ".log")) {
     chaosInTheCluster(0);
     EXPECT_TRUE(eventually(60s, "the chaos process in the cluster rests", [] {
@@ -132,12 +132,12 @@ ChaosBeside::ChaosBeside(const std::string& name)
     start();
 }
 
-ChaosBeside::~ChaosBeside() {
+LocalChaosProcess::~LocalChaosProcess() {
     process_.reset();
     chaosInTheCluster(1);
 }
 
-void ChaosBeside::start() {
+void LocalChaosProcess::start() {
     auto driver = environment("CLUSTER") + " node";
     process_.emplace(
         insideTheCluster({CHAOS_BINARY, "--leader-elect=false", "--node-faults", "--shared-nodes",
@@ -151,7 +151,7 @@ void ChaosBeside::start() {
     })) << log_;
 }
 
-void ChaosBeside::crash() {
+void LocalChaosProcess::crash() {
     kill(-process_->pid(), SIGKILL);
     process_.reset();
     start();

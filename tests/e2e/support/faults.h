@@ -42,13 +42,13 @@ class FaultTest : public ClusterTest {
 
 // A chaos process that runs on this machine, where it can switch the local cluster's nodes. The
 // chaos Deployment in the cluster is scaled to zero while this object lives.
-class ChaosBeside {
+class LocalChaosProcess {
   public:
     // Starts the process. The test fails if the process does not become ready.
-    explicit ChaosBeside(const std::string& name);
-    ~ChaosBeside();
-    ChaosBeside(const ChaosBeside&) = delete;
-    ChaosBeside& operator=(const ChaosBeside&) = delete;
+    explicit LocalChaosProcess(const std::string& name);
+    ~LocalChaosProcess();
+    LocalChaosProcess(const LocalChaosProcess&) = delete;
+    LocalChaosProcess& operator=(const LocalChaosProcess&) = delete;
 
     // Kills the process and starts a new one.
     void crash();

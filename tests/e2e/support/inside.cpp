@@ -114,7 +114,7 @@ testing::AssertionResult InsideTest::allKnownByName(size_t count) const {
     });
 }
 
-std::string InsideTest::troublesome(const std::string& web) {
+std::string InsideTest::withTroubleAllowed(const std::string& web) {
     return web + ", health: {path: /healthz}, env: [{name: ALLOW_TROUBLE, value: 'true'}]";
 }
 

@@ -35,7 +35,7 @@ class InsideTest : public ClusterTest {
     std::vector<std::string> addresses(int count);
 
     // Extends the spec.web fields in `web` so that the pods accept trouble().
-    static std::string troublesome(const std::string& web);
+    static std::string withTroubleAllowed(const std::string& web);
     // Makes the pod misbehave from now on as `what` says, such as "errors=60&delay=200".
     void trouble(const Pod& pod, const std::string& what) const;
     void troubleAll(const std::string& what) const;

@@ -149,7 +149,7 @@ TEST_F(CacheClients, AForcedFailoverOfRegionsEmptiesTheCacheOnce) {
     ASSERT_NO_FATAL_FAILURE(beginSingle());
     cache_tier_test::Cluster cluster(R"({"highlyAvailable":false})");
     cluster.settle();
-    cluster.app.remembered.primaries["shop-redis"] = "shop-redis-0";
+    cluster.app.status.sets = {{.name = "shop-redis", .primary = "shop-redis-0"}};
     const auto keysAfterReconcile = [&] {
         for (const auto& poll : plan::pollsOf(cluster.app, cluster.seen)) {
             if (poll.tier == "cache") {
@@ -169,7 +169,7 @@ TEST_F(CacheClients, AForcedFailoverOfRegionsEmptiesTheCacheOnce) {
     };
     EXPECT_EQ(keysAfterReconcile(), kKeys);
     for (const int64_t term : {2, 12}) {
-        cluster.app.remembered.region.forcedTerm = term;
+        cluster.app.status.geo.edit().forcedTerm = term;
         EXPECT_EQ(keysAfterReconcile(), 1) << "only the key with the term";
         members_->fill(0, "key", kKeys);
         EXPECT_EQ(keysAfterReconcile(), kKeys + 1);
@@ -183,9 +183,9 @@ TEST_F(CacheClients, AChangeOfThePrimaryRegionEndsOldSessionsAndKeepsJobs) {
     for (const bool hasJobs : {false, true}) {
         cache_tier_test::Cluster cluster(R"({"purpose":"Session","highlyAvailable":false})");
         cluster.settle();
-        cluster.app.remembered.primaries["shop-sessions"] = "shop-sessions-0";
+        cluster.app.status.sets = {{.name = "shop-sessions", .primary = "shop-sessions-0"}};
         cluster.app.cache->sessionsMayHoldJobs = hasJobs;
-        auto& region = cluster.app.remembered.region;
+        auto& region = cluster.app.status.geo.edit();
         if (hasJobs) {
             region.takeoverTerm = 3;
         } else {  // it has become the standby region
@@ -194,7 +194,8 @@ TEST_F(CacheClients, AChangeOfThePrimaryRegionEndsOldSessionsAndKeepsJobs) {
                 .regions = {{.name = "west", .database = "", .web = "", .continents = {}}}};
             region.writable = false;
             region.term = 2;
-            region.summary = {{"primary", "east"}, {"peerWrites", true}};
+            region.primary = "east";
+            region.peerWrites = true;
         }
         operatorSends(
             "FLUSHALL\r\nEVAL \"for i = 1, 30000 do redis.call('SET', 'session:' .. i, 1, 'EX', "

@@ -40,7 +40,7 @@ class Cluster {
     void step() {
         seen.answers = answers();
         last = plan::planApp(app, seen);
-        app.conditions = api::parseConditions(base::arrayAt(last.status, "/conditions"));
+        app.status.conditions = api::fromJson<api::StatusConditions>(last.status).conditions;
         for (const auto& intent : last.intents) {
             put(intent.object);
         }
@@ -84,7 +84,7 @@ class Cluster {
     }
 
     const api::Condition* condition(const std::string& type) {
-        return api::findCondition(app.conditions, type);
+        return api::findCondition(app.status.conditions, type);
     }
 
     // Returns an environment variable of the first container in a workload's pod template.

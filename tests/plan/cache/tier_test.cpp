@@ -289,7 +289,7 @@ TEST(CacheTier, APrimaryThatRefusesWritesIsNotReady) {
           std::tuple("-MISCONF Errors writing", "CannotPersist", "`cache.storage.sizeGiB`")}) {
         cluster.seen.answers["cache/writes/sessions/shop-sessions-0"] = {200, reply};
         auto status = plan::planApp(cluster.app, cluster.seen).status;
-        auto conditions = api::parseConditions(base::arrayAt(status, "/conditions"));
+        auto conditions = api::fromJson<api::StatusConditions>(status).conditions;
         const auto* ready = api::findCondition(conditions, "CacheReady");
         EXPECT_EQ(ready->status, "False");
         EXPECT_EQ(ready->reason, reason);
@@ -309,8 +309,9 @@ TEST(CacheTier, ASetThatNeverEvictsWarnsOnceBeforeItIsFull) {
     };
     const auto warningsAfter = [&](const plan::PodAnswer& answer) {
         cluster.seen.answers[poll] = answer;
-        cluster.app.remember(plan::planApp(cluster.app, cluster.seen).status);
-        auto out = base::arrayAt(cluster.app.lastStatus, "/warnings");
+        const auto status = plan::planApp(cluster.app, cluster.seen).status;
+        cluster.app.remember(status);
+        const auto& out = base::arrayAt(status, "/warnings");
         return out.empty() || out.back()["tier"] != "cache" ? std::string() : out.back().dump();
     };
     EXPECT_EQ(warningsAfter(info(100, "allkeys-lru")), "");

@@ -243,7 +243,7 @@ TEST_F(Copy, FromBeforeTheDefaultStaysWithoutIsolation) {
     applyAnnotations();
     applyIntents();
     app_.copy->isolated.reset();
-    app_.remembered.copy = {{"step", "Released"}};
+    app_.status.copy = api::CopyStatus{.step = api::CopyStep::Released};
     for (int plans = 0; plans < 2; ++plans) {
         EXPECT_EQ(step(), "Released");
         EXPECT_THAT(tiers(), testing::Not(Contains("copy")));

@@ -97,7 +97,7 @@ TEST_F(CpuArchitecture, TheUsersChoiceAndARegionOfAnotherArchitectureAreLeftAlon
 
 TEST_F(CpuArchitecture, RehearsalsAndMajorUpgradesFollowTheDataWhileNoMemberRuns) {
     start("amd64", "amd64", R"({"replicas": 1, "backup": {}})");
-    shop_.remembered.clusters[0].backup.exists = true;
+    pretendBackup(shop_.status.backup);
     planned();
     seen_.answers.clear();
     EXPECT_EQ(pinOf(planned("CronJob", "shop-rehearsal").at("spec").at("jobTemplate")), "amd64");

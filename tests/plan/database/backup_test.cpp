@@ -158,7 +158,7 @@ TEST_F(Backups, TheirVolumeIsWatched) {
     EXPECT_THAT(base::textAt(next().status, "/warnings/0/message"),
                 HasSubstr("data-shop-backup-0 is at least 80 % full"));
     seen.answers.clear();
-    EXPECT_EQ(plan::backupVolumeMetric().values(next().status)["data-shop-backup-0"], 80);
+    EXPECT_EQ(plan::backupVolumeMetric().values(statusOf(next()))["data-shop-backup-0"], 80);
     EXPECT_EQ(plan::smallBackupVolume(shop), "");
     EXPECT_THAT(plan::smallBackupVolume(app(R"({"storage": {"maxSizeGiB": 500}, "backup": {}})")),
                 HasSubstr("set it to about 1000"));

@@ -21,7 +21,7 @@ constexpr const char* kManyConnections =
 
 std::string readyMessage(const api::ScalableApp& spec, const plan::Observed& seen) {
     auto plan = plan::planApp(spec, seen);
-    auto all = api::parseConditions(base::arrayAt(plan.status, "/conditions"));
+    auto all = api::fromJson<api::AppStatus>(plan.status).conditions;
     return api::findCondition(all, "Ready")->message;
 }
 
@@ -53,10 +53,9 @@ TEST(DatabaseCauses, AStandbysCopyStopsOnlyTheDatabasesDeadline) {
                     reports.push_back({.tier = &tier, .state = tier.state(spec, seen)});
                 }
             }
-            const auto status = plan::judge(spec, reports, "", seen).status;
-            spec.conditions = api::parseConditions(base::arrayAt(status, "/conditions"));
+            spec.status.conditions = plan::judge(spec, reports, "", seen).status.conditions;
         }
-        const auto* stalled = api::findCondition(spec.conditions, "Stalled");
+        const auto* stalled = api::findCondition(spec.status.conditions, "Stalled");
         return stalled == nullptr ? "" : stalled->message.substr(0, stalled->message.find(':'));
     };
     EXPECT_EQ(stalledAfterAnHour("creating replica", {"database"}), "");
@@ -64,10 +63,10 @@ TEST(DatabaseCauses, AStandbysCopyStopsOnlyTheDatabasesDeadline) {
     EXPECT_EQ(stalledAfterAnHour("creating replica", {"database", "web"}), "web");
 }
 
-api::Condition conditionOf(const char* type, const std::vector<Member>& members) {
+api::Condition conditionWith(const char* type, const std::vector<Member>& members) {
     auto spec = app(R"({"replicas":)" + std::to_string(members.size() - 1) + "}");
     auto status = plan::planApp(spec, running(spec, members)).status;
-    return *api::findCondition(api::parseConditions(base::arrayAt(status, "/conditions")), type);
+    return *api::findCondition(api::fromJson<api::AppStatus>(status).conditions, type);
 }
 
 std::vector<Member> primaryWithLogin(const std::string& result) {
@@ -76,27 +75,27 @@ std::vector<Member> primaryWithLogin(const std::string& result) {
 
 TEST(DatabaseCauses, ABindingThatDoesNotWorkIsNotReady) {
     for (const char* reason : {"DatabaseMissing", "LoginFailed", "ReadOnly"}) {
-        auto ready = conditionOf("DatabaseReady", primaryWithLogin(reason));
+        auto ready = conditionWith("DatabaseReady", primaryWithLogin(reason));
         EXPECT_EQ(ready.status + " " + ready.reason, std::string("False ") + reason);
         EXPECT_THAT(ready.message, HasSubstr("kubectl scalableapp psql shop -n ns -- "));
     }
     for (const char* harmless : {"Works", "NotChecked", "TooManyConnections", "Checking"}) {
-        EXPECT_EQ(conditionOf("DatabaseReady", primaryWithLogin(harmless)).status, "True");
+        EXPECT_EQ(conditionWith("DatabaseReady", primaryWithLogin(harmless)).status, "True");
     }
-    EXPECT_EQ(conditionOf("Ready", primaryWithLogin("Checking")).reason, "CheckingLogin");
+    EXPECT_EQ(conditionWith("Ready", primaryWithLogin("Checking")).reason, "CheckingLogin");
 }
 
 TEST(DatabaseCauses, AMemberThatReportsNoLoginIsReadyAndNotChecked) {
     auto spec = app(R"({"replicas":0})");
     auto status = plan::planApp(spec, running(spec, {{"leader"}})).status;
     EXPECT_EQ(base::textAt(status, "/database/members/0/login"), "NotChecked");
-    EXPECT_EQ(conditionOf("DatabaseReady", {{"leader"}}).status, "True");
+    EXPECT_EQ(conditionWith("DatabaseReady", {{"leader"}}).status, "True");
 }
 
 TEST(DatabaseCauses, AStalledStandbyDoesNotCountWhilePatroniCallsItStreaming) {
     const std::vector<Member> members{{"leader"}, {"replica", {.tags = R"({"stalled":true})"}}};
-    EXPECT_EQ(conditionOf("ReplicationHealthy", members).status, "False");
-    EXPECT_EQ(conditionOf("Ready", members).reason, "StandbyCannotFollow");
+    EXPECT_EQ(conditionWith("ReplicationHealthy", members).status, "False");
+    EXPECT_EQ(conditionWith("Ready", members).reason, "StandbyCannotFollow");
 }
 
 TEST(DatabaseCauses, EmptyVolumesAreNamedOnlyWhenNoMemberHasData) {
@@ -104,8 +103,9 @@ TEST(DatabaseCauses, EmptyVolumesAreNamedOnlyWhenNoMemberHasData) {
                        {.ready = false,
                         .state = "stopped",
                         .tags = R"({"noData":true,"waiting":"waiting for leader to bootstrap"})"}};
-    EXPECT_EQ(conditionOf("Stalled", {empty, empty}).reason, "DataMissing");
-    auto ready = conditionOf("Ready", {empty, {"replica", {.ready = false, .state = "starting"}}});
+    EXPECT_EQ(conditionWith("Stalled", {empty, empty}).reason, "DataMissing");
+    auto ready =
+        conditionWith("Ready", {empty, {"replica", {.ready = false, .state = "starting"}}});
     EXPECT_THAT(ready.message, HasSubstr("Patroni of shop-pg-0: waiting for leader to bootstrap"));
     EXPECT_THAT(ready.message, Not(HasSubstr("delete endpoints")));
 }

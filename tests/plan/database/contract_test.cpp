@@ -236,7 +236,7 @@ TEST_F(ContractSettings, AreThoseOfTheFixturesAndHaveEveryKey) {
             {"name": "west", "database": "db.west.example:5432", "web": "https://west.example"}]}})");
     objects_.erase(jobNamed("shop-migration"));
     app_.cache.emplace();
-    app_.remembered.region.summary["jobsStoppedAt"] = {{"billing", "2027-01-01T00:00:00Z"}};
+    app_.status.geo.edit().jobsStoppedAt = {{"billing", "2027-01-01T00:00:00Z"}};
     written_["member-regions"] = member();
     start(R"("sharding": {"logicalShards": 2, "clusters": 2})",
           R"({"loadBalancer": {"algorithm": "RoundRobin"},
@@ -249,7 +249,7 @@ TEST_F(ContractSettings, AreThoseOfTheFixturesAndHaveEveryKey) {
     tags_ = {{"guard", {{"step", "Disarmed"}}}};
     start(R"("tls": {"required": false})",
           R"({"migration": {"command": ["migrate"], "guard": {}}})");
-    app_.remembered.canary = {{"step", "Starting"}};
+    app_.status.canary.edit().step = api::CanaryStep::Starting;
     written_["member-guard"] = member();
 
     start(R"("tls": {"required": false})", R"({"copy": {"mask": ["bin/mask"]}})");
@@ -260,7 +260,7 @@ TEST_F(ContractSettings, AreThoseOfTheFixturesAndHaveEveryKey) {
     written_["member-import"] = member();
     tags_ = {{"major", 15}};
     start(R"("backup": {}, "image": "postgres:15")");
-    app_.remembered.clusters[0].backup.exists = true;
+    pretendBackup(app_.status.backup);
     run(R"({"replicas": 0, "backup": {}, "image": "postgres:17", "upgradeTo": 17})");
     written_["upgrade-check"] =
         base::parseJson(textAt(objects_.at(jobNamed("shop-upgrade-check")),

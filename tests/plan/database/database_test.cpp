@@ -18,7 +18,7 @@ using testing::Not;
 const std::vector<Member> kThree{{"leader"}, {"sync_standby"}, {"replica"}};
 
 api::Condition condition(const plan::Plan& plan, const std::string& type) {
-    auto all = api::parseConditions(base::arrayAt(plan.status, "/conditions"));
+    auto all = api::fromJson<api::AppStatus>(plan.status).conditions;
     const auto* found = api::findCondition(all, type);
     return found == nullptr ? api::Condition{} : *found;
 }
@@ -60,7 +60,7 @@ TEST(Database, EachPromotionIsAnEventAlsoAfterATimeWithoutAPrimary) {
         return out;
     };
     EXPECT_EQ(promotions(kThree), "") << "the first primary is no news";
-    spec.remembered.clusters[0].database.timeline = 2;
+    spec.status.database.edit().timeline = 2;
     EXPECT_EQ(promotions({{"replica"}, {"sync_standby"}, {"replica"}}), "");
     EXPECT_TRUE(
         promotions(kThree).starts_with("database: shop-pg-0 was promoted (timeline 2 to 3)"));
@@ -83,8 +83,8 @@ TEST(Database, WritesChangeNoDigestButRolesAndMuchLagDo) {
 TEST(Database, WithoutAPrimaryItIsPolledOftenAndRequeuedForItsDeadline) {
     auto spec = app();
     auto seen = running(spec, {{"replica"}, {"replica"}, {"replica"}});
-    spec.conditions =
-        api::parseConditions(base::arrayAt(plan::planApp(spec, seen).status, "/conditions"));
+    spec.status.conditions =
+        api::fromJson<api::AppStatus>(plan::planApp(spec, seen).status).conditions;
     auto plan = plan::planApp(spec, seen);
     EXPECT_EQ(plan.pollEvery.at("database"), std::chrono::seconds(1));
     ASSERT_TRUE(plan.requeueAfter);

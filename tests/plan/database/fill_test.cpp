@@ -32,9 +32,9 @@ class MemberVolumes : public testing::Test {
             shop_, {{"leader", {.tags = ofPrimary}}, {"sync_standby", {.tags = ofStandby}}});
         shop_.remember(plan::planApp(shop_, seen).status);
         std::string out;
-        for (const auto& warning : base::arrayAt(shop_.lastStatus, "/warnings")) {
-            if (warning["reason"] == "VolumeAlmostFull") {
-                out += base::textAt(warning, "/message");
+        for (const auto& warning : shop_.status.warnings) {
+            if (warning.reason == "VolumeAlmostFull") {
+                out += warning.message;
             }
         }
         return out;
@@ -48,10 +48,10 @@ TEST_F(MemberVolumes, WarnAtFourFifthsAndRewriteNoStatusWhileTheLevelHovers) {
     const auto warned = warningsAfter(volumeTag(79), volumeTag(80));
     EXPECT_THAT(warned, AllOf(HasSubstr("PVC data-shop-pg-1 "),
                               EndsWith(": raise `database.storage.sizeGiB` above 10")));
-    const auto status = shop_.lastStatus;
+    const auto status = api::toJson(shop_.status);
     for (const auto& ofStandby : {volumeTag(78), volumeTag(97), std::string(), volumeTag(70)}) {
         warningsAfter(volumeTag(85), ofStandby);
-        EXPECT_EQ(shop_.lastStatus, status) << ofStandby;
+        EXPECT_EQ(api::toJson(shop_.status), status) << ofStandby;
     }
     EXPECT_THAT(warningsAfter(volumeTag(85), volumeTag(69)), HasSubstr("PVC data-shop-pg-0 "));
     EXPECT_EQ(warningsAfter(volumeTag(69), volumeTag(79)), "");
@@ -106,7 +106,7 @@ TEST(DatabaseWarnings, OfVacuumAndExtensionsDoNotCountAsRunningOutOfIds) {
         const auto plan = plan::planApp(shop, running(shop, {{"leader", {.tags = tags}}}));
         EXPECT_EQ(conditionOf(plan, "DatabaseReady", "status"), "True");
         EXPECT_EQ(base::textAt(plan.status, "/warnings/0/reason"), reason);
-        EXPECT_TRUE(plan::ageMetric().values(plan.status).empty());
+        EXPECT_TRUE(plan::ageMetric().values(statusOf(plan)).empty());
     }
 }
 

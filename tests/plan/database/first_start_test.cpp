@@ -74,7 +74,7 @@ TEST_F(FirstStart, OfARestoreFailsForAVersionWithoutADefault) {
 
 TEST_F(FirstStart, OnAnUnmarkedVolumeTakesTheVersionOfItsData) {
     start(R"({"replicas": 0})");
-    app_.remembered.clusters[0].database.timeline = 1;  // the template is kept, as on an old PVC
+    app_.status.database.edit().timeline = 1;  // the template is kept, as on an old PVC
     exitsWith("the data is of PostgreSQL 17, and the image has 18: choose");
     expectEarlierFromNowOn();
 }

@@ -33,12 +33,12 @@ class Guard : public LostStatus {
   protected:
     Guard() { tags_ = {{"guard", {{"step", "Disarmed"}}}}; }
 
-    std::string recorded(const std::string& key) const {
-        return textAt(app_.remembered.migration.guard, "/" + key);
+    Json record() const {
+        const auto& guard = app_.status.migration->guard;
+        return guard ? api::toJson(*guard) : Json::object();
     }
-    bool breaksPrevious() const {
-        return app_.remembered.migration.guard.value("breaksPrevious", false);
-    }
+    std::string recorded(const std::string& key) const { return textAt(record(), "/" + key); }
+    bool breaksPrevious() const { return app_.status.migration->guard->breaksPrevious; }
     std::string job() const { return jobNamed("shop-migration"); }
 
     // The guard's part of the members' settings, after they had `before`.
@@ -172,10 +172,10 @@ TEST_F(Guard, ARefusalIsFinalUntilTheImageIsAccepted) {
     EXPECT_THAT(warnings(), HasSubstr("the previous release cannot run on this schema"));
 
     applyAnnotations();
-    const auto verdict = app_.remembered.migration.guard;
+    const auto verdict = record();
     tags_["guard"] = {{"step", "Disarmed"}};
     expectNoChange();
-    EXPECT_EQ(app_.remembered.migration.guard, verdict);
+    EXPECT_EQ(record(), verdict);
 }
 
 TEST_F(Guard, OneThatWaitedIsRetriedThreeTimes) {
@@ -185,14 +185,14 @@ TEST_F(Guard, OneThatWaitedIsRetriedThreeTimes) {
         ASSERT_EQ(recorded("step"), "Arming") << retry;
         ASSERT_EQ(job(), "");
         answer("Ready");
-        EXPECT_EQ(app_.remembered.migration.retries, retry);
+        EXPECT_EQ(app_.status.migration->retries, retry);
     }
     stop("MigrationBlocked");
     EXPECT_EQ(migrated("reason"), "MigrationBlocked");
     objects_.erase(job());
     settle();
     answer("Ready");
-    EXPECT_EQ(app_.remembered.migration.retries, 0);
+    EXPECT_EQ(app_.status.migration->retries, 0);
 }
 
 TEST_F(Guard, ALastDeadlockHasARemedyWithoutATransactionToEnd) {
@@ -227,7 +227,7 @@ TEST_F(Guard, OneThatHeldItsLockIsNotRetriedAlthoughItLostItsConnection) {
     objects_["Pod/failed"] = pod;
     const auto first = recorded("run");
     stop("MigrationBlocks");
-    EXPECT_THAT(app_.remembered.migration.lastLogLines,
+    EXPECT_THAT(app_.status.migration->lastLogLines,
                 testing::Contains(HasSubstr("terminating connection")));
     EXPECT_EQ(migrated("reason"), "MigrationBlocks");
     applyAnnotations();
@@ -292,7 +292,7 @@ TEST_F(Guard, ARunOutlastsTheStatusAndAFailover) {
     expectNoChange();
     EXPECT_EQ(recorded("step"), "Running");
     EXPECT_EQ(settings(), sent);
-    EXPECT_EQ(app_.remembered.migration.guard["statements"], 212);
+    EXPECT_EQ(app_.status.migration->guard->statements, 212);
 
     down_ = {"shop-pg"};
     settle();
@@ -306,8 +306,7 @@ TEST_F(Guard, ASilentPrimaryHoldsTheReleaseForAMinuteAndAnAcceptedChangeCountsAs
     ASSERT_NO_FATAL_FAILURE(start(R"({"accept": "shop:1"})"));
     endJob(job(), "Complete");
     EXPECT_EQ(recorded("step"), "Disarming");
-    app_.remembered.migration.guard["since"] =
-        base::formatTime(observe().now - std::chrono::minutes(1));
+    app_.status.migration.edit().guard.edit().since = observe().now - std::chrono::minutes(1);
     settle();
     EXPECT_EQ(migrated("status"), "True");
     EXPECT_TRUE(breaksPrevious());
@@ -326,7 +325,7 @@ TEST_F(Guard, ARunningJobKeepsItsLoginWhenTheFieldIsRemoved) {
         endJob(job(), "Complete");
         EXPECT_EQ(settings(before), Json::object());
         answer("Disarmed");
-        EXPECT_EQ(app_.remembered.migration.guard, Json::object());
+        EXPECT_EQ(record(), Json::object());
     }
 }
 

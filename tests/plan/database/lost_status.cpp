@@ -19,7 +19,8 @@ constexpr const char* kCreatedAgain = "2027-01-15T07:59:00Z";
 void LostStatus::run(const std::string& database, const std::string& spec) {
     auto next = app(database, spec);
     next.createdAt = app_.createdAt.empty() ? kFirstCreated : app_.createdAt;
-    next.remembered = app_.remembered;
+    next.status = app_.status;
+    next.status.conditions.clear();
     app_ = std::move(next);
     settle();
 }
@@ -32,7 +33,7 @@ void LostStatus::settle() {
 
 void LostStatus::loseStatus() {
     app_.remember(Json::object());
-    app_.conditions.clear();
+    app_.status.conditions.clear();
     app_.createdAt = kCreatedAgain;
 }
 
@@ -60,7 +61,7 @@ void LostStatus::expectNoChange() {
 plan::Plan LostStatus::reconcile() {
     auto plan = plan::planApp(app_, observe());
     app_.remember(plan.status);
-    app_.conditions = api::parseConditions(base::arrayAt(plan.status, "/conditions"));
+    app_.status.conditions = api::fromJson<api::AppStatus>(plan.status).conditions;
     for (const auto& removal : plan.removals) {
         objects_.erase(removal.kind + "/" + removal.name);
     }

@@ -4,6 +4,7 @@
 
 #include <gmock/gmock.h>
 
+#include "plan/database/members.h"
 #include "plan/release/migrated.h"
 
 namespace database_test {
@@ -26,10 +27,10 @@ TEST_F(LostStatus, CacheQueueWorkersJobsAndProxies) {
                 "loadBalancer": {"algorithm": "RoundRobin"},
                 "cdn": {"paths": [{"match": "/*", "ttlSeconds": 60}]}})");
     ASSERT_TRUE(has("StatefulSet/shop-sessions") && has("Deployment/shop-worker-w"));
-    const auto epoch = base::textAt(app_.lastStatus, "/cdn/epoch");
+    const auto epoch = app_.status.cdn->epoch;
     ASSERT_NE(epoch, "");
     expectNoChange();
-    EXPECT_EQ(base::textAt(app_.lastStatus, "/cdn/epoch"), epoch);
+    EXPECT_EQ(app_.status.cdn->epoch, epoch);
 }
 
 TEST_F(LostStatus, AReleaseKeepsWaitingForItsMigration) {
@@ -132,7 +133,7 @@ TEST_F(LostStatus, AClusterThatIsDownDoesNotCountAsEmpty) {
 TEST_F(LostStatus, AnUpgradeGoesOnFromItsJob) {
     tags_["major"] = 15;
     run(R"({"replicas": 0, "backup": {}, "image": "postgres:15"})");
-    app_.remembered.clusters[0].backup.exists = true;
+    pretendBackup(app_.status.backup);
     run(R"({"replicas": 0, "backup": {}, "image": "postgres:17", "upgradeTo": 17})");
     const auto check = jobNamed("shop-upgrade-check");
     ASSERT_NE(check, "");

@@ -39,6 +39,15 @@ std::string conditionOf(const plan::Plan& plan, const std::string& type,
 // The patch of Patroni's settings that the plan sends; an empty object if it sends none.
 base::Json settingsSent(const plan::Plan& plan);
 
+inline api::AppStatus statusOf(const plan::Plan& plan) {
+    return api::fromJson<api::AppStatus>(plan.status);
+}
+
+// Makes the next plan see a finished backup. Later plans do not, because the part has no location.
+inline void pretendBackup(api::Part<api::BackupStatus>& status) {
+    status = api::BackupStatus{.last = api::LastBackup{}};
+}
+
 // Returns the name that running() gives a pod, such as shop-pg-0.
 std::string podName(size_t number);
 base::Json* find(plan::Observed& seen, const std::string& kind, const std::string& name);

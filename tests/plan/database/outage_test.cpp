@@ -128,13 +128,13 @@ TEST_F(ClusterOutage, RegionsMayAwaitAClusterUntilItHasAShard) {
     bothReport("Primary");
     tags_["shards"]["shards"] = {0, 0};
     change(kInEast);
-    EXPECT_FALSE(plan::regionsAwaitOnlyEmptyClusters(reconcile().status));
+    EXPECT_FALSE(plan::regionsAwaitOnlyEmptyClusters(statusOf(reconcile())));
     furtherTags_["region"]["inSync"] = false;
     advance();
-    EXPECT_TRUE(plan::regionsAwaitOnlyEmptyClusters(reconcile().status));
+    EXPECT_TRUE(plan::regionsAwaitOnlyEmptyClusters(statusOf(reconcile())));
     tags_["shards"]["shards"] = {0, 1};
     advance();
-    EXPECT_FALSE(plan::regionsAwaitOnlyEmptyClusters(reconcile().status));
+    EXPECT_FALSE(plan::regionsAwaitOnlyEmptyClusters(statusOf(reconcile())));
 }
 
 TEST(QueueLimits, HaveTheNamesOfTheBrokers) {

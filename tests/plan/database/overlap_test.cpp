@@ -3,6 +3,7 @@
 
 #include "plan/database/import.h"
 #include "plan/database/lost_status.h"
+#include "plan/database/members.h"
 #include "plan/database/regions/settings.h"
 #include "plan/database/sharding/mover.h"
 #include "plan/release/migrated.h"
@@ -51,7 +52,7 @@ class Overlap : public LostStatus {
 
     void advance() {
         for (int i = 0; i < 6; ++i) {
-            app_.remembered.clusters[0].backup.exists = true;
+            pretendBackup(app_.status.backup);
             reconcile();
         }
     }
@@ -75,7 +76,8 @@ class Overlap : public LostStatus {
 
     // "Kind Step"; empty: there is none.
     std::string operationOf(const std::string& set, const char* field = nullptr) const {
-        for (const auto& item : base::arrayAt(app_.lastStatus, "/operations")) {
+        const Json status = api::toJson(app_.status);
+        for (const auto& item : base::arrayAt(status, "/operations")) {
             if (textAt(item, "/set") == set) {
                 return field == nullptr ? textAt(item, "/kind") + " " + textAt(item, "/step")
                                         : textAt(item, field);
@@ -85,7 +87,7 @@ class Overlap : public LostStatus {
     }
 
     std::string databaseMessage() const {
-        return api::findCondition(app_.conditions, "DatabaseReady")->message;
+        return api::findCondition(app_.status.conditions, "DatabaseReady")->message;
     }
     std::string hold() const { return plan::moverSettings(app_, observe()).hold; }
     bool upgrades() const { return operationOf("shop-pg").starts_with("MajorUpgrade"); }
@@ -164,7 +166,9 @@ TEST_F(Overlap, AnUpgradeIsRefusedDuringAnImport) {
     ask({kImporting});
     ask({kImporting, kUpgradeTo});
     EXPECT_FALSE(upgrades());
-    EXPECT_THAT(app_.lastStatus.dump(), HasSubstr("cut over first"));
+    auto status = api::toJson(app_.status);
+    status.erase("conditions");
+    EXPECT_THAT(status.dump(), HasSubstr("cut over first"));
 }
 
 TEST_F(Overlap, AnUpgradeAndAMigrationWaitForEachOtherOnlyWhileOneRuns) {

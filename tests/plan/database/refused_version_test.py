@@ -1,4 +1,4 @@
-"""The messages from which the operator learns the major version of data (plan/database/origin.cpp and default_image.cpp)."""
+"""The messages from which the operator learns the major version of data (plan/database/refusals.cpp)."""
 import sys
 import tempfile
 import unittest

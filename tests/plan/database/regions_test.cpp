@@ -34,7 +34,7 @@ class Regions : public testing::Test {
                 more + R"("geo":{"region":"west","primary":)" + primary + R"(,"regions":[
                 {"name":"east","database":"db.east:5432","web":"https://east.example"},
                 {"name":"west","database":"db.west:5432","web":"https://west.example"}]}})");
-        next.remember(spec_.lastStatus);
+        next.remember(api::toJson(spec_.status));
         spec_ = std::move(next);
     }
 
@@ -197,7 +197,7 @@ TEST_F(Regions, TheStatusAndTheMetricsKeepHowFarItWasBehind) {
     std::map<std::string, double> metrics;
     for (const auto& tier : plan::tiers()) {
         for (const auto& metric : tier.statusMetrics) {
-            for (const auto& [label, value] : metric.values(plan_.status)) {
+            for (const auto& [label, value] : metric.values(statusOf(plan_))) {
                 metrics[metric.name] = value;
             }
         }
@@ -269,7 +269,7 @@ TEST_F(RegionsWithRedis, TheMembersHoldRequestsUntilEverySetIsFlushed) {
     flushed_ = {{"shop-redis", ""}, {"shop-sessions", ""}};
     spec_.remember(Json::object());
     report(kLeading, R"({"takeover":2,"flushed":2})");
-    EXPECT_EQ(spec_.remembered.region.flushedTerm, 2) << "with new sets and a lost status";
+    EXPECT_EQ(spec_.status.geo->flushedTerm, 2) << "with new sets and a lost status";
 }
 
 TEST_F(RegionsWithRedis, ACacheThatIsAddedLaterHoldsNoRequest) {

@@ -62,8 +62,8 @@ TEST(DatabaseSafety, WithoutASafeStandbyTheStatusSaysHowToPromoteOne) {
                                {"replica", {.state = "running", .lagBytes = 100}}});
     auto ready = [&] {
         auto status = plan::planApp(spec, seen).status;
-        spec.conditions = api::parseConditions(base::arrayAt(status, "/conditions"));
-        return api::findCondition(spec.conditions, "Ready")->message;
+        spec.status.conditions = api::fromJson<api::AppStatus>(status).conditions;
+        return api::findCondition(spec.status.conditions, "Ready")->message;
     };
     EXPECT_THAT(ready(), Not(HasSubstr("promote"))) << "a failover takes some seconds";
     seen.now += std::chrono::seconds(30);
@@ -79,8 +79,8 @@ TEST(DatabaseSafety, TheStandbyToPromoteIsChosenByItsOwnPositionAndNotByThePubli
     auto seen = withLagOfSecond(5000);
     const std::string own = "database/shop-pg-1/cluster";
     seen.answers[own] = withLagOfSecond(100).answers.at(own);
-    spec.conditions =
-        api::parseConditions(base::arrayAt(plan::planApp(spec, seen).status, "/conditions"));
+    spec.status.conditions =
+        api::fromJson<api::AppStatus>(plan::planApp(spec, seen).status).conditions;
     seen.now += std::chrono::seconds(30);
     EXPECT_THAT(base::dumpJson(plan::planApp(spec, seen).status),
                 HasSubstr("pod shop-pg-1 scalableapp.dev/promote=accept-data-loss"));
@@ -91,7 +91,7 @@ TEST(DatabaseSafety, ASlowBootstrapIsNotALostPrimary) {
     auto seen = running(spec, {{"replica", {.state = "running"}}});
     patchAnswers(seen, "/cluster", [](Json& cluster) { cluster["members"][0].erase("timeline"); });
     auto status = plan::planApp(spec, seen).status;
-    spec.conditions = api::parseConditions(base::arrayAt(status, "/conditions"));
+    spec.status.conditions = api::fromJson<api::AppStatus>(status).conditions;
     seen.now += std::chrono::seconds(30);
     EXPECT_THAT(base::dumpJson(plan::planApp(spec, seen).status), Not(HasSubstr("NoSafeStandby")));
 }
@@ -131,7 +131,8 @@ TEST(DatabaseSafety, SavedWalIsInTheStatusAndInOneEvent) {
                  [&](Json& cluster) { cluster["members"][1]["tags"]["divergedWal"] = saved; });
     EXPECT_EQ(warnings(), 1);
     EXPECT_EQ(warnings(), 0);
-    EXPECT_TRUE(base::sameJson(spec.lastStatus["database"]["members"][1]["divergedWal"], saved));
+    EXPECT_TRUE(
+        base::sameJson(api::toJson(spec.status)["database"]["members"][1]["divergedWal"], saved));
 }
 
 TEST(DatabaseSafety, NoLoginGoesToATerminatingPod) {

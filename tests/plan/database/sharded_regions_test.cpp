@@ -35,7 +35,7 @@ TEST_F(ShardedRegions, TheRegionCountsAsItsWorstCluster) {
         {{"state", "Fenced"}, {"reason", "Fenced"}, {"message", "rows"}, {"inSync", false}});
     advance();
     EXPECT_EQ(status("/geo/state") + " " + status("/geo/clusters/0/state"), "Fenced Following");
-    EXPECT_THAT(api::findCondition(app_.conditions, "RegionsInSync")->message,
+    EXPECT_THAT(api::findCondition(app_.status.conditions, "RegionsInSync")->message,
                 HasSubstr("cluster 1: rows"));
 
     bothReport("Primary");
@@ -46,7 +46,7 @@ TEST_F(ShardedRegions, TheRegionCountsAsItsWorstCluster) {
     down_ = {"shop-pg-s1"};
     advance();
     EXPECT_EQ(status("/geo/writable"), "true");
-    EXPECT_EQ(api::findCondition(app_.conditions, "RegionsInSync")->status, "False");
+    EXPECT_EQ(api::findCondition(app_.status.conditions, "RegionsInSync")->status, "False");
 }
 
 TEST_F(ShardedRegions, AMigrationHasArrivedWhenEveryClusterHasIt) {

@@ -24,7 +24,7 @@ class Sharded : public testing::Test {
   protected:
     void ask(const std::string& database, const std::string& more = "{}") {
         auto next = app(R"({"replicas":0,)" + database + "}", more);
-        next.remember(spec_.lastStatus);
+        next.remember(api::toJson(spec_.status));
         spec_ = std::move(next);
     }
 
@@ -175,7 +175,7 @@ TEST_F(Sharded, AMetricHasTheClusterOfEachShard) {
         return std::string(one.name) == "scalableapp_shard_cluster";
     });
     ASSERT_NE(found, metrics.end());
-    EXPECT_THAT(found->values(plan_.status),
+    EXPECT_THAT(found->values(statusOf(plan_)),
                 ElementsAre(testing::Pair("shard_0", 0), testing::Pair("shard_1", 1)));
 }
 

@@ -51,8 +51,10 @@ class SwitchingCluster {
         }
     }
 
-    std::string step() const { return textAt(spec.lastStatus, "/operations/0/step"); }
-    std::string message() const { return textAt(spec.lastStatus, "/operations/0/message"); }
+    std::string step() const { return textAt(api::toJson(spec.status), "/operations/0/step"); }
+    std::string message() const {
+        return textAt(api::toJson(spec.status), "/operations/0/message");
+    }
 
     api::ScalableApp spec = app();
     std::vector<Member> members{{"leader"}, {"sync_standby"}, {"replica"}};

@@ -4,6 +4,7 @@
 #include <gmock/gmock.h>
 
 #include "plan/database/lost_status.h"
+#include "plan/database/members.h"
 #include "plan/database/observed.h"
 #include "plan/database/settings.h"
 #include "plan/database/sharding/mover.h"
@@ -33,8 +34,11 @@ class TwoClusters : public LostStatus {
 
     void advance() {
         for (int i = 0; i < 6; ++i) {
-            for (auto& [number, cluster] : app_.remembered.clusters) {
-                cluster.backup.exists = true;
+            pretendBackup(app_.status.backup);
+            if (app_.status.sharding) {
+                for (auto& cluster : app_.status.sharding.edit().clusters) {
+                    pretendBackup(cluster.backup);
+                }
             }
             reconcile();
         }
@@ -46,7 +50,8 @@ class TwoClusters : public LostStatus {
     }
 
     std::string status(const char* pointer) const {
-        const auto* value = base::at(app_.lastStatus, pointer);
+        const Json written = api::toJson(app_.status);
+        const auto* value = base::at(written, pointer);
         return value == nullptr     ? ""
                : value->is_string() ? value->get<std::string>()
                                     : value->dump();

@@ -31,8 +31,7 @@ class Upgrade : public testing::Test {
         seen.children.insert(seen.children.end(), jobs_.begin(), jobs_.end());
         auto spec = app(spec_);
         spec.remember(last_.status);
-        spec.remembered.clusters[0].backup.exists = true;
-        spec.remembered.clusters[0].backup.summary["last"]["databaseBytes"] = int64_t{100} << 30;
+        spec.status.backup.edit().last.edit().databaseBytes = int64_t{100} << 30;
         last_ = plan::planApp(spec, seen);
         for (const auto& intent : last_.intents) {
             if (textAt(intent.object, "/kind") == "Job") {
@@ -266,7 +265,7 @@ TEST_F(DefaultPostgres, OnAnotherSystemDoesNotWithdrawAnUpgradeWhenTheMembersHav
     runs("postgres:16.9-bookworm", R"({"major":16,"collation":{"uses":[]}})");
     stops();
     auto spec = app(R"({"replicas":0,"backup":{},"upgradeTo":18})");
-    spec.remembered.clusters[0].database.majorVersion = 16;
+    spec.status.database.edit().majorVersion = 16;
     EXPECT_FALSE(isKept(spec));
 }
 
@@ -275,7 +274,7 @@ TEST_F(DefaultPostgres, WaitsAlsoIfNoMemberHasBeenReadyUnderThisOperator) {
     stops();
     auto spec = app(R"({"replicas":0})");
     EXPECT_FALSE(isKept(spec)) << "that image may never have started";
-    spec.remembered.clusters[0].database.timeline = 1;
+    spec.status.database.edit().timeline = 1;
     EXPECT_TRUE(isKept(spec));
 }
 

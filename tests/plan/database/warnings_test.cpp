@@ -59,7 +59,7 @@ TEST(DatabaseWarnings, OfAgeLeaveItServingUntilIdsAreRefused) {
         EXPECT_EQ(conditionOf(warned, "DatabaseReady", "status"), "True");
         EXPECT_EQ(base::textAt(warned.status, "/warnings/0/message"),
                   "a slot. To connect: kubectl scalableapp psql shop -n ns");
-        EXPECT_EQ(plan::ageMetric().values(warned.status)[reason], 1);
+        EXPECT_EQ(plan::ageMetric().values(statusOf(warned))[reason], 1);
     }
     const auto refused = planWith("Wraparound");
     EXPECT_EQ(conditionOf(refused, "DatabaseReady", "status"), "False");

@@ -93,7 +93,7 @@ Json workloadStatus(const Json& workload, const PodCounts& pods) {
 
 // A rollout that was complete once stays so, whatever happens to its pods.
 Json deploymentStatus(const Json& deployment, const PodCounts& pods, base::WallTime now) {
-    const auto before = api::parseConditions(base::arrayAt(deployment, "/status/conditions"));
+    const auto before = api::statusIn<api::StatusConditions>(deployment).conditions;
     const auto* available = api::findCondition(before, "Available");
     const auto* progressing = api::findCondition(before, "Progressing");
     const bool whole = pods.ready >= base::intAt(deployment, "/spec/replicas").value_or(1);

@@ -183,7 +183,7 @@ void ModelCluster::mendPods(const std::string& group) {
 }
 
 bool ModelCluster::isTrue(const std::string& condition) const {
-    const auto* found = api::findCondition(app_.conditions, condition);
+    const auto* found = api::findCondition(app_.status.conditions, condition);
     return found != nullptr && found->status == api::kTrue &&
            found->observedGeneration == app_.generation;
 }
@@ -327,7 +327,7 @@ void ModelCluster::setStatus(const Json& status) {
     if (status_ != status) {
         status_ = status;
         app_.remember(status_);
-        app_.conditions = api::parseConditions(base::arrayAt(status_, "/conditions"));
+        app_.status.conditions = api::fromJson<api::StatusConditions>(status_).conditions;
         hasNews_ = true;
     }
 }

@@ -398,7 +398,7 @@ void Promises::checkReleases() {
 // Nobody helps in a walk, except by the next edit.
 void Promises::checkStalled() {
     if (cluster_.isTrue("Stalled")) {
-        const auto* stalled = api::findCondition(cluster_.app().conditions, "Stalled");
+        const auto* stalled = api::findCondition(cluster_.app().status.conditions, "Stalled");
         stalledMessage_ = stalled->reason + ": " + stalled->message;
     } else if (cluster_.isReady() && !stalledMessage_.empty()) {
         throw Violation(rule::kStalled, stalledMessage_);

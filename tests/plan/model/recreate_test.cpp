@@ -53,7 +53,7 @@ class Recreate : public testing::Test {
     }
 
     std::string messageOf(const char* type) const {
-        const auto* found = api::findCondition(cluster_.app().conditions, type);
+        const auto* found = api::findCondition(cluster_.app().status.conditions, type);
         return found == nullptr ? "" : found->message;
     }
 
@@ -83,7 +83,7 @@ TEST_F(Recreate, PullsStopsMigratesAndStarts) {
         EXPECT_LE(runningImages().size(), 1U);
         if (step() == "Migrating") {
             EXPECT_TRUE(jobIsSuspended() && balancersAreTold());
-            EXPECT_FALSE(plan::isInService(cluster_.status()));
+            EXPECT_FALSE(plan::isInService(cluster_.app().status));
         }
     };
     cluster_.edit(kSecondImage);
@@ -118,7 +118,7 @@ TEST_F(Recreate, StopsNothingForAnImageThatCannotBePulled) {
     EXPECT_EQ(textAt(cluster_.status(), "/web/releases/1/cause/reason"), "ImagePullBackOff");
     EXPECT_TRUE(cluster_.isTrue("WebReady") && cluster_.isTrue("WorkersReady"));
     EXPECT_FALSE(jobIsSuspended());
-    EXPECT_TRUE(plan::isInService(cluster_.status()));
+    EXPECT_TRUE(plan::isInService(cluster_.app().status));
 }
 
 TEST_F(Recreate, StopsNothingForAMigrationOrAJobThatIsRefused) {
@@ -170,7 +170,7 @@ TEST_F(Recreate, AfterAFailedMigrationSaysWhatGoingBackNeedsAndPages) {
     EXPECT_THAT(messageOf("Stalled"),
                 HasSubstr("restore shop -n ns --swap --time " +
                           textAt(cluster_.status(), "/recreate/stoppedAt", "missing")));
-    EXPECT_TRUE(plan::tiersDown(cluster_.status()).at("web"));
+    EXPECT_TRUE(plan::tiersDown(cluster_.app().status).at("web"));
 
     cluster_.edit(R"({"web": {"image": "shop:1"}, "migration": {"args": null}})");
     cluster_.settle();
@@ -285,9 +285,9 @@ TEST(ScaledToZero, WaitsForAPodThatTerminates) {
     auto observed = cluster.observe();
     old["metadata"]["deletionTimestamp"] = base::formatTime(observed.now + std::chrono::minutes(1));
     observed.children.push_back(old);
-    auto status = plan::planApp(cluster.app(), observed).status;
-    EXPECT_EQ(textAt(status, "/rootCause/reason"), "ScalingToZero");
-    plan::recordStartingTiers(status, {{"status", {{"web", Json::object()}}}});
+    auto status = api::fromJson<api::AppStatus>(plan::planApp(cluster.app(), observed).status);
+    EXPECT_EQ(status.rootCause->reason, "ScalingToZero");
+    plan::recordStartingTiers(status, api::fromJson<api::AppStatus>({{"web", Json::object()}}));
     EXPECT_FALSE(plan::isInService(status)) << "it would page";
     observed.now += std::chrono::minutes(2);
     EXPECT_FALSE(plan::planApp(cluster.app(), observed).status.contains("rootCause"));

@@ -84,7 +84,7 @@ void bringToRest(ModelCluster& cluster, const std::function<bool()>& step) {
 }
 
 std::string reasonOfReady(const ModelCluster& cluster) {
-    const auto* ready = api::findCondition(cluster.app().conditions, "Ready");
+    const auto* ready = api::findCondition(cluster.app().status.conditions, "Ready");
     return ready == nullptr ? "no condition" : ready->reason + ": " + ready->message;
 }
 

@@ -71,7 +71,9 @@ TEST(ProxyLimits, ANearlyFullPodIsAWarningWithTheFieldToRaise) {
         const auto warningsAt = [&](const std::string& figure) {
             seen.answers[tier + "/usage/full"] = {200, R"({"maxConnections":100,)" + figure + "}"};
             const auto status = plan::planApp(shop, seen).status;
-            return plan::fullProxySeries(status, reason).empty() ? "" : status["warnings"].dump();
+            const auto series =
+                plan::fullProxySeries(api::fromJson<api::AppStatus>(status), reason);
+            return series.empty() ? "" : status["warnings"].dump();
         };
         EXPECT_EQ(warningsAt(R"("connections":79)"), "");
         EXPECT_THAT(

@@ -39,9 +39,9 @@ class BrokerFill : public testing::Test {
         plan_test::answer(seen_, "queue/backlog/shop-rabbitmq-1", report);
         app_.remember(plan::planApp(app_, seen_).status);
         std::string out;
-        for (const auto& warning : base::arrayAt(app_.lastStatus, "/warnings")) {
-            if (warning["tier"] == "queue") {
-                out += base::textAt(warning, "/reason") + ": " + base::textAt(warning, "/message");
+        for (const auto& warning : app_.status.warnings) {
+            if (warning.tier == "queue") {
+                out += warning.reason + ": " + warning.message;
             }
         }
         return out;

@@ -12,6 +12,7 @@
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
 #include "plan/common/names.h"
+#include "plan/loadbalancer/canary_share.h"
 #include "plan/objects.h"
 #include "plan/simulation.h"
 
@@ -62,27 +63,26 @@ class CanaryCluster : public testing::Test {
         new_ = {};
     }
 
-    // Runs one reconcile. Returns false if nothing changed and no event was emitted.
-    bool step() {
+    // Runs one reconcile.
+    void step() {
         if (podsReady_) {
             cluster_.mendPods(plan::kCanaryTier);
         } else {
             cluster_.breakPods(plan::kCanaryTier);
         }
         answer();
-        const bool changed = cluster_.step() || cluster_.last.status != cluster_.app.lastStatus;
+        cluster_.step();
         cluster_.app.remember(cluster_.last.status);
         for (const auto& event : cluster_.last.events) {
             events_.push_back(event.reason);
         }
         describeCanaryPods();
-        return changed || !cluster_.last.events.empty();
     }
 
-    // Runs up to twelve steps, until nothing changes. The first step picks up the test's changes.
+    // Runs enough reconciles for the cluster to settle.
     void steps() {
-        step();
-        for (int i = 1; i < 12 && step(); ++i) {
+        for (int i = 0; i < 12; ++i) {
+            step();
         }
     }
 

@@ -25,7 +25,9 @@ class CanaryDraws : public testing::Test {
     void SetUp() override { start(); }
 
     void start() {
-        record_ = {.step = "Starting", .release = plan::canaryReleaseId(app_), .replicas = 1};
+        record_ = {.step = api::CanaryStep::Starting,
+                   .release = plan::canaryReleaseId(app_),
+                   .replicas = 1};
         report_ = {.servers = 1, .draw = 0};
         pass(0s);
     }
@@ -42,7 +44,7 @@ class CanaryDraws : public testing::Test {
         seen.isNew = seen.onlyCurrentPods = seen.allReport = true;
         seen.readyWebPods = seen.readyPods = 1;
         seen.reports = {report_};
-        app_.remembered.canary = plan::toJson(record_);
+        app_.status.canary = api::fromJson<api::CanaryStatus>(api::toJson(record_));
         record_ = plan::nextCanaryRecord(app_, observed_, seen);
         report_.test = record_.test();
         if (report_.draw == record_.draw()) {
@@ -55,7 +57,7 @@ class CanaryDraws : public testing::Test {
 
     // Every further draw gets these visitors.
     std::string finish(const VisitorCounts& ofNew = {}, const VisitorCounts& ofOld = {}) {
-        for (int i = 0; i < 90 && record_.step == "Testing"; ++i) {
+        for (int i = 0; i < 90 && record_.step == api::CanaryStep::Testing; ++i) {
             if (pass()) {
                 count(true, ofNew);
                 count(false, ofOld);
@@ -73,7 +75,7 @@ class CanaryDraws : public testing::Test {
         isNew_.assign(clients, false);
         std::vector<bool> failed(clients);
         bool drawn = true;
-        for (int second = 0; record_.step == "Testing"; second += 5) {
+        for (int second = 0; record_.step == api::CanaryStep::Testing; second += 5) {
             for (size_t i = 0; i < clients; ++i) {
                 if (drawn) {
                     isNew_[i] = static_cast<int64_t>(random() % 100) < record_.percent;
@@ -104,7 +106,7 @@ class CanaryDraws : public testing::Test {
     std::vector<bool> isNew_;
     api::ScalableApp app_ = plan_test::app(R"({"image":"shop:2","canary":{"seconds":30}})");
     plan::Observed observed_{.children = {}, .now = plan_test::clockStart()};
-    plan::CanaryRecord record_;
+    api::CanaryStatus record_;
     plan::ShareReport report_;
 };
 
@@ -182,7 +184,7 @@ TEST_F(CanaryDraws, ATestStartsAgainIfTheFailuresOfABadDrawAreLostWithABalancer)
     pass();
     report_.ofNew = {};
     pass();
-    EXPECT_EQ(record_.step, "Starting");
+    EXPECT_EQ(record_.step, api::CanaryStep::Starting);
 }
 
 // --gtest_random_seed=N gives other lots.
@@ -262,7 +264,7 @@ TEST_P(CanaryAudiences, NeverPassAReleaseThatFailedThemAll) {
     for (int run = 0; run < 500; ++run) {
         EXPECT_TRUE(withdraws(GetParam(), lots_,
                               [&](size_t client, int) -> bool { return isNew_[client]; }) ||
-                    record_.ofNew.visitors == 0);
+                    record_.ofNew->visitors == 0);
     }
 }
 

@@ -87,7 +87,7 @@ class FewVisitorsInHaproxy : public CanaryCluster, public testing::WithParamInte
 
   private:
     void awaitShare() {
-        const auto record = plan::canaryRecordIn(cluster_.app.remembered.canary);
+        const auto record = *cluster_.app.status.canary;
         for (const auto& balancer : balancers_) {
             balancer->share(share());
         }

@@ -6,7 +6,7 @@
 #include <sstream>
 
 #include "api/selection.h"
-#include "cli/everyday/rollout_state.h"
+#include "cli/everyday/rollout_step.h"
 #include "cli/release/settings_rollback.h"
 #include "plan/diff.h"
 #include "plan/release/canary_cluster.h"
@@ -153,14 +153,14 @@ TEST(ReleaseFields, DoNotMakeDeployBlameAServer) {
         out["status"]["conditions"].push_back({{"type", "CacheReady"}, {"status", "True"}});
         return out;
     };
-    const auto cause = plan::causeInStatus({{"tier", "cache"}, {"reason", "Unschedulable"}});
+    const api::CauseStatus cause{.tier = "cache", .reason = "Unschedulable"};
     const auto before = resource(1, Json::object());
     for (const Json& more : {Json{{"runAsUser", 1000}}, Json{{"fsGroup", 1000}},
                              Json{{"allowRoot", true}}, Json{{"libpqTimeouts", true}}}) {
-        EXPECT_TRUE(cli::isOfServerLeftAlone(before, resource(2, more), cause)) << more;
+        EXPECT_TRUE(cli::isInUnaffectedServer({before}, {resource(2, more)}, cause)) << more;
     }
-    EXPECT_FALSE(
-        cli::isOfServerLeftAlone(before, resource(2, {{"cache", {{"memoryMiB", 512}}}}), cause));
+    EXPECT_FALSE(cli::isInUnaffectedServer(
+        {before}, {resource(2, {{"cache", {{"memoryMiB", 512}}}})}, cause));
 }
 
 TEST(ReleaseFields, KeepTheRecordAndTheIdThatOperator06Stored) {
@@ -186,7 +186,7 @@ class ReleaseIdOfOperator06 : public plan_test::CanaryCluster {
         (*cluster_.find("Deployment",
                         "shop-web"))["metadata"]["annotations"][plan::kReleaseIdAnnotation] =
             plainId();
-        cluster_.app.remembered.canary["stableRelease"] = plainId();
+        cluster_.app.status.canary.edit().stableRelease = plainId();
         steps();
     }
 

@@ -1,7 +1,7 @@
 // What a release drops stays until it is rolled out.
 #include <gmock/gmock.h>
 
-#include "base/lower_case.h"
+#include "base/text.h"
 #include "cli/release/settings_rollback.h"
 #include "plan/common/annotations.h"
 #include "plan/objects.h"

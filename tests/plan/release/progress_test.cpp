@@ -48,8 +48,8 @@ class Progress : public testing::Test {
     std::string stalledAfter(std::chrono::seconds time) {
         cluster_.pass(time);
         status_ = plan::planApp(cluster_.app, cluster_.seen).status;
-        cluster_.app.conditions = api::parseConditions(base::arrayAt(status_, "/conditions"));
-        const auto* stalled = api::findCondition(cluster_.app.conditions, "Stalled");
+        cluster_.app.status.conditions = api::fromJson<api::StatusConditions>(status_).conditions;
+        const auto* stalled = api::findCondition(cluster_.app.status.conditions, "Stalled");
         return stalled == nullptr ? "" : stalled->reason;
     }
 

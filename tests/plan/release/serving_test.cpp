@@ -92,7 +92,9 @@ class ServingRelease : public testing::TestWithParam<std::string> {
     api::ScalableApp held(const std::vector<std::string>& patches) {
         auto out = parsed(patches);
         if (byCanary()) {
-            out.remembered.canary = {{"step", GetParam()}, {"release", plan::canaryReleaseId(out)}};
+            out.status.canary =
+                api::CanaryStatus{.step = api::parseWord<api::CanaryStep>(GetParam()).value(),
+                                  .release = plan::canaryReleaseId(out)};
             return out;
         }
         out.migration = api::Migration{.command = {"migrate"}};
@@ -145,7 +147,7 @@ struct Event {
     const char* name;
     const char* edit = "{}";
     const char* deleted = "";  // a kind
-    void (*remember)(api::Remembered&) = nullptr;
+    void (*remember)(api::AppStatus&) = nullptr;
 };
 
 TEST_P(ServingRelease, IsPlannedAsWithoutACandidateAfterEveryEvent) {
@@ -156,12 +158,12 @@ TEST_P(ServingRelease, IsPlannedAsWithoutACandidateAfterEveryEvent) {
         {.name = "maintenance", .edit = R"({"maintenance":{"enabled":true}})"},
         {.name = "pooler",
          .edit = R"({"database":{"pooler":{}}})",
-         .remember = [](api::Remembered& to) { to.poolerBound = true; }},
+         .remember = [](api::AppStatus& to) { to.pooler.edit().bound = true; }},
         {.name = "deleted Deployments", .deleted = "Deployment"},
         {.name = "deleted CronJobs", .deleted = "CronJob"},
         {.name = "deleted Jobs", .deleted = "Job"},
         {.name = "deleted servers", .deleted = "StatefulSet"},
-        {.name = "lost status", .remember = [](api::Remembered& to) { to = {}; }}};
+        {.name = "lost status", .remember = [](api::AppStatus& to) { to = {}; }}};
     std::vector<std::string> tiers{"web", "workers", "jobs", "cache", "bucket", "exposure"};
     if (!byCanary()) {  // or the balancers also have the candidate's health check
         tiers.emplace_back("loadBalancer");
@@ -176,8 +178,8 @@ TEST_P(ServingRelease, IsPlannedAsWithoutACandidateAfterEveryEvent) {
         auto with = held({kCandidate, event.edit});
         deleteAll(event.deleted);
         if (event.remember != nullptr) {
-            event.remember(without.remembered);
-            event.remember(with.remembered);
+            event.remember(without.status);
+            event.remember(with.status);
         }
         expectSame(effects(without, tiers), effects(with, tiers));
     }
@@ -187,7 +189,7 @@ TEST_P(ServingRelease, RollsOutMoreSlowlyOnlyIfTheCandidateReplacesTheBalancers)
     serve();
     const auto isSlowed = [&](const char* candidate) {
         auto app = held({candidate, R"({"database":{"pooler":{}}})"});
-        app.remembered.poolerBound = true;
+        app.status.pooler.edit().bound = true;
         return effects(app).at("Deployment/shop-web").at("spec").contains("minReadySeconds");
     };
     EXPECT_FALSE(isSlowed(kNewImage));
@@ -202,7 +204,7 @@ TEST_P(ServingRelease, FollowsACutover) {
     auto with = held({importing, kCandidate});
     EXPECT_THAT(base::dumpJson(effects(with)), HasSubstr("\"source\""));
     for (auto* app : {&without, &with}) {
-        app->remembered.clusters[0].database.importStep = "Done";
+        app->status.database.edit().import.edit().step = api::ImportStep::Done;
     }
     EXPECT_THAT(base::dumpJson(effects(with)), Not(HasSubstr("\"source\"")));
     expectSame(effects(without), effects(with));

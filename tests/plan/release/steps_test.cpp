@@ -381,7 +381,7 @@ TEST_F(CanarySteps, WaitsForTheMigrationAndIsSkippedIfThatBreaksTheOldRelease) {
         ASSERT_TRUE(cluster_.has("Job", plan::migrationName(cluster_.app)));
         cluster_.mendPods("migration");
         step();  // the Job completes
-        cluster_.app.remembered.migration.guard = {{"breaksPrevious", breaks}};
+        cluster_.app.status.migration.edit().guard = api::GuardStatus{.breaksPrevious = breaks};
         steps();
         EXPECT_EQ(recordedStep() + " " + image(), breaks ? "Skipped shop:2" : "Testing shop:1");
         EXPECT_TRUE(plan::mayRollOut(cluster_.app, cluster_.seen)) << "shards may move meanwhile";

@@ -37,7 +37,7 @@ class CanaryInTwoRegions : public plan_test::CanaryCluster {
     }
 
     void hear(const std::string& verdicts) {
-        cluster_.app.remembered.region.summary["peerReleases"] = verdicts;
+        cluster_.app.status.geo.edit().peerReleases = verdicts;
         for (int i = 0; i < 12; ++i) {
             step();
             ASSERT_LE(replicas("shop-canary"), 0);
@@ -91,13 +91,13 @@ TEST_F(CanaryInTwoRegions, AVerdictCountsWhicheverRegionHasTheIdsOfOperator06) {
     const auto regionWith = [&](bool timeouts, bool unmarked) {
         auto out = cluster_.app;
         out.libpqTimeouts = timeouts;
-        out.remembered.canary = {{"unmarkedLibpqTimeouts", unmarked}};
+        out.status.canary = api::CanaryStatus{.timeoutsAreUnmarked = unmarked};
         return out;
     };
     plan::Observed accepting;
     accepting.assumeServing = true;
     const auto heardBy = [&](api::ScalableApp standby, const api::ScalableApp& primary) {
-        standby.remembered.region.peerReleases = plan::verdictsForOtherRegion(primary, accepting);
+        standby.status.geo.edit().peerReleases = plan::verdictsForOtherRegion(primary, accepting);
         return plan::verdictOfOtherRegion(standby, cluster_.seen);
     };
     for (const bool timeouts : {true, false}) {
@@ -116,7 +116,7 @@ TEST_F(CanaryInTwoRegions, AVerdictCountsWhicheverRegionHasTheIdsOfOperator06) {
 TEST_F(CanaryInTwoRegions, AWithdrawalOutlastsAHandoverAndAnEditOfAJob) {
     release("shop:2");
     hear(withdrawn_);
-    cluster_.app.remembered.region.writable = true;
+    cluster_.app.status.geo.edit().writable = true;
     steps();
     auto spec = *cluster_.app.rawSpec;
     spec["jobs"][0]["schedule"] = cluster_.app.jobs[0].schedule = "@hourly";
@@ -132,7 +132,7 @@ TEST_F(CanaryInTwoRegions, AnUndecidedTestMovesWithAHandover) {
     release("shop:2");
     hear(testing_);
     for (const bool writes : {true, false}) {
-        cluster_.app.remembered.region.writable = writes;
+        cluster_.app.status.geo.edit().writable = writes;
         steps();
         EXPECT_EQ(recordedStep(), writes ? "Testing" : "AwaitingRegion");
         EXPECT_EQ(replicas("shop-canary") > 0, writes);

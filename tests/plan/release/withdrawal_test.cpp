@@ -27,7 +27,7 @@ TEST_F(CanaryWithdrawal, AWithdrawnReleaseStaysOutThroughScalingNodeLossAndALost
     steps();
     cluster_.app.maintenance.enabled = false;
     cluster_.app.remember(Json::object());
-    cluster_.app.conditions = {};
+    cluster_.app.status.conditions = {};
     step();
     EXPECT_THAT(said("message"), HasSubstr("8 of 10"));
     pass(600s);

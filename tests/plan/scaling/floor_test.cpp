@@ -220,8 +220,8 @@ TEST_F(Floor, DoesNotRiseWhenMorePodsCannotHelp) {
         start(scaled(kByRequests));
         requests(500);
         cluster_->seen.answers[row.poll] = {200, row.answer};
-        cluster_->app.conditions.emplace_back().type = row.falseCondition;
-        cluster_->app.conditions.back().status = "False";
+        cluster_->app.status.conditions.emplace_back().type = row.falseCondition;
+        cluster_->app.status.conditions.back().status = "False";
         if (row.tier == std::string("migration")) {
             cluster_->seen.children.push_back(readyPod("migration", "Job"));
         }

@@ -183,7 +183,9 @@ class SimulatedShop {
         polls_ = plan::floorPolls(app_, seen);
         seen.levels = book_.record(key_, polls_, seen);
         const auto floor = plan::floorOf(app_, seen).value();
-        app_.remembered.scaling = floor.summary;
+        // The stored status has whole seconds.
+        app_.status.web.edit().scaling =
+            api::fromJson<api::ScalingStatus>(api::toJson(*floor.status));
         floor_ = floor.replicas;
         requeueAt_ = now_ + floor.requeueAfter.value_or(1h);
         readyAt_.resize(std::max(readyAt_.size(), static_cast<size_t>(floor_)), now_ + 3s);
@@ -203,7 +205,7 @@ class SimulatedShop {
     std::deque<int64_t> startedOutside_;
     int64_t floor_ = 0;
     std::array<plan::RequestTotals, 2> totals_;
-    reconcile::LevelBook book_;
+    reconcile::LevelTracker book_;
     std::vector<plan::PodRequest> polls_;
 };
 

@@ -53,7 +53,7 @@ std::vector<std::string> routed(Simulation& cluster) {
     }
     const auto routes = base::parseJson(
         plan::annotationOf(balancers->at("spec").at("template"), plan::kRoutesAnnotation));
-    for (const auto& route : routes.valueOr(Json::array())) {
+    for (const auto& route : routes.value_or(Json::array())) {
         out.push_back(textAt(route, "/worker"));
     }
     return out;

@@ -88,7 +88,8 @@ class JobCache : public testing::Test {
     }
 
     std::string safetyReason() const {
-        const auto* found = api::findCondition(cluster_.app.conditions, plan::kSafetyFixPending);
+        const auto* found =
+            api::findCondition(cluster_.app.status.conditions, plan::kSafetyFixPending);
         return found == nullptr ? "" : found->reason;
     }
 
@@ -217,7 +218,7 @@ std::vector<std::string> flushedAfterForcedFailover(const std::string& spec) {
     plan_test::Simulation cluster(plan_test::app(R"({"image":"shop:1"})", spec));
     cluster.settle();
     cluster.app.remember(cluster.last.status);
-    cluster.app.remembered.region.forcedTerm = 2;
+    cluster.app.status.geo.edit().forcedTerm = 2;
     for (const auto& poll : plan::pollsOf(cluster.app, cluster.seen)) {
         if (poll.body.starts_with("GET ")) {
             cluster.seen.answers[poll.id] = {200, "$-1\r\n"};

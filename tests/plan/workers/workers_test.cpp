@@ -530,7 +530,7 @@ TEST(Workers, ThatRunAndConsumeNothingAreReported) {
         const auto plan = plan::planApp(app, seen);
         remember(app, plan);
         app.remember(plan.status);
-        return api::findCondition(app.conditions, "WorkersReady")->reason;
+        return api::findCondition(app.status.conditions, "WorkersReady")->reason;
     };
     EXPECT_EQ(reasonAfter(0s, 20, 0), "Serving");
     EXPECT_EQ(reasonAfter(100s, 15, 0), "Serving") << "it fetches single messages";
@@ -543,9 +543,9 @@ TEST(Workers, ReportTheirBacklogOnlyDuringAChaosRun) {
     auto seen = seenWorking(app, 1);
     answer(seen, "queue/backlog/shop-rabbitmq-0",
            "rabbitmq_detailed_queue_messages{vhost=\"/\",queue=\"orders\"} 20\n");
-    EXPECT_FALSE(plan::workersState(app, seen).summary.contains("backlogs"));
+    EXPECT_TRUE(plan::workersState(app, seen).summary.workers->backlogs.empty());
     seen.chaos.emplace();
-    EXPECT_EQ(base::intAt(plan::workersState(app, seen).summary, "/backlogs/0/jobs"), 20);
+    EXPECT_EQ(plan::workersState(app, seen).summary.workers->backlogs.at(0).jobs, 20);
 }
 
 TEST(Workers, WithoutAnyRequestGetAWarning) {

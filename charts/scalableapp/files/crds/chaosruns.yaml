@@ -72,11 +72,11 @@ spec:
                 format: int64
                 minimum: 1
               ordinal:
-                description: "Number of the run within its generation; 0 is the control run. Unset means the first run."
-                maximum: 100
                 type: integer
                 format: int32
                 minimum: 0
+                description: "Number of the run within its generation; 0 is the control run. Unset means the first run."
+                maximum: 100
               withoutFault:
                 description: "True for a control run: the same load, no fault."
                 type: boolean
@@ -86,9 +86,9 @@ spec:
                 minLength: 1
                 maxLength: 253
               scheduledAt:
-                description: Scheduled time of the run.
                 type: string
                 format: date-time
+                description: Scheduled time of the run.
               app:
                 description: "Name of the ScalableApp to test, in the same namespace. Only applications with the label `scalableapp.dev/chaos: allowed` can be targeted."
                 type: string
@@ -1263,10 +1263,10 @@ spec:
                 format: date-time
               appGeneration:
                 description: "Generation of the ScalableApp that the run judges. If it changes after `intentAt`, the run is inconclusive."
-                maximum: 9007199254740991
                 type: integer
                 format: int64
                 minimum: 0
+                maximum: 9007199254740991
               release:
                 description: The release that the run judges.
                 type: object
@@ -2651,8 +2651,8 @@ spec:
                   zones:
                     description: Recovery of each zone that lost a pod.
                     type: array
-                    x-kubernetes-list-type: atomic
                     maxItems: 100
+                    x-kubernetes-list-type: atomic
                     items:
                       type: object
                       required:
@@ -2889,8 +2889,8 @@ spec:
                   views:
                     description: "Results of requests sent directly to the tiers behind the public Service in the `during` period, outermost tier first."
                     type: array
-                    x-kubernetes-list-type: atomic
                     maxItems: 32
+                    x-kubernetes-list-type: atomic
                     items:
                       type: object
                       required:
@@ -3027,6 +3027,18 @@ spec:
                 items:
                   type: string
                   maxLength: 1024
+              grades:
+                description: "How well the expectation in each of the `reasons` was met."
+                type: array
+                maxItems: 32
+                x-kubernetes-list-type: atomic
+                items:
+                  type: string
+                  enum:
+                  - Holds
+                  - Narrowly
+                  - Broken
+                  - Unknown
               timeline:
                 description: Events of the run, in chronological order.
                 type: array

@@ -6101,9 +6101,9 @@ spec:
                 maxItems: 32
                 items:
                   description: "A tier's cause."
+                  type: object
                   required:
                   - tier
-                  type: object
                   properties:
                     tier:
                       type: string

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "api/chaos_journey.h"
+#include "base/text.h"
 
 namespace cli::suite {
 namespace {
@@ -68,7 +69,7 @@ class BlindSpotSearch {
         if (limitsCpu(subject_.app)) {
             add("a CPU limit that is the bottleneck", {"CPULimit"},
                 {load_.rampRequestsPerSecond > 0
-                     ? toLookWith("load-ramp", "the web pods")
+                     ? neededToExercise("load-ramp", "the web pods")
                      : "add --ramp N, which overloads the application on purpose"});
         }
         add("a full disk, or a fault during a rollout", {}, {"cause it during an External run"});
@@ -86,7 +87,7 @@ class BlindSpotSearch {
     }
 
     // Returns what the user must do to get a verdict from an experiment. Empty if it has a verdict.
-    std::string toRun(const std::string& name) const {
+    std::string neededToRun(const std::string& name) const {
         const auto* row = rowOf(name);
         if (row != nullptr && isConclusive(*row)) {
             return "";
@@ -102,12 +103,12 @@ class BlindSpotSearch {
                ")";
     }
 
-    // Like toRun(), for an experiment that detects nothing unless the requests use `target`.
-    std::string toLookWith(const std::string& name, const std::string& target) const {
+    // Like neededToRun(), for an experiment that detects nothing unless the requests use `target`.
+    std::string neededToExercise(const std::string& name, const std::string& target) const {
         const auto* row = rowOf(name);
         return row != nullptr && row->mayHaveMissed
                    ? "run " + name + " with a --path or --load that uses " + target
-                   : toRun(name);
+                   : neededToRun(name);
     }
 
     // Adds a blind spot, unless a run has a finding with one of the `reasons`. `steps` are the
@@ -121,32 +122,30 @@ class BlindSpotSearch {
                 }
             }
         }
-        std::string needs;
-        for (const auto& step : steps) {
-            needs.append(needs.empty() || step.empty() ? "" : "; ").append(step);
-        }
+        std::vector<std::string> needs(steps.begin(), steps.end());
+        std::erase(needs, "");
         if (!needs.empty()) {
-            out_.push_back({std::move(weakness), std::move(needs)});
+            out_.push_back({std::move(weakness), base::join(needs, "; ")});
         }
     }
 
     void addJobs() {
-        // Unlike toLookWith(), this ignores whether the requests met the fault. Requests never wait
+        // Unlike neededToExercise(), this ignores whether the requests met the fault. Requests never wait
         // for a worker, and the closing check's count is valid either way.
-        const auto fault = offers("worker-pod")                       ? toRun("worker-pod")
+        const auto fault = offers("worker-pod")                       ? neededToRun("worker-pod")
                            : std::ranges::any_of(rows_, isConclusive) ? ""
                                                                       : "run any experiment";
         add("jobs or orders that are lost or done twice", {"JobsLost", "JobsDoneTwice"},
             {abilities_.counts ? "" : "give --load a closing check with {{succeeded.JOURNEY}}",
              fault});
-        std::string unwatched;
+        std::vector<std::string> unwatched;
         for (const auto& worker : subject_.app.workers) {
             if (!worker.http && worker.queue.empty() && worker.redisLists.empty()) {
-                unwatched.append(unwatched.empty() ? "" : ", ").append(worker.name);
+                unwatched.push_back(worker.name);
             }
         }
         if (!unwatched.empty() && !abilities_.hasClosingCheck) {
-            add("workers that stop taking jobs (" + unwatched + ")", {},
+            add("workers that stop taking jobs (" + base::join(unwatched, ", ") + ")", {},
                 {"set their queue or redis.lists, or give --load a closing check"});
         }
     }
@@ -159,27 +158,28 @@ class BlindSpotSearch {
                 const auto server =
                     "the " + (group.name == "sessions" ? "session store" : group.name);
                 add("a client that does not reconnect to " + server, {},
-                    {toLookWith(group.name + "-primary", server)});
+                    {neededToExercise(group.name + "-primary", server)});
             }
         }
         if (offers("database-dead") || offers("cache-dead")) {
             const std::string server = offers("database-dead") ? "database" : "cache";
             add("a health check that needs a server", {"HealthCheckNeedsServer"},
-                {toLookWith(server + "-dead", "the " + server)});
+                {neededToExercise(server + "-dead", "the " + server)});
         }
         if (offers("cache-dead")) {
-            add("a missing timeout", {"MissingTimeout"}, {toLookWith("cache-dead", "the cache")});
+            add("a missing timeout", {"MissingTimeout"},
+                {neededToExercise("cache-dead", "the cache")});
         }
         if (offers("cache-flush")) {
             add("a stampede after the cache is emptied", {"CacheStampede"},
                 {rowOf("cache-flush") == nullptr
                      ? "run --only cache-flush, which loses what exists only in the cache"
-                     : toLookWith("cache-flush", "the cache")});
+                     : neededToExercise("cache-flush", "the cache")});
         }
     }
 
     void addWebPods() {
-        const auto rollout = toLookWith("web-rollout", "the web pods");
+        const auto rollout = neededToExercise("web-rollout", "the web pods");
         add("a pod that is ready too early, or slow when new", {"ReadyTooEarly", "SlowWhenNew"},
             {rollout});
         const auto drain = subject_.app.web.drainSeconds;

@@ -99,7 +99,7 @@ int command(const Globals& globals, const Flags& flags) {
     auto complete = flags;
     if (!flags.loadFile.empty()) {
         const auto text = kube::readFile(flags.loadFile);
-        const auto fields = text ? parseLoadFile(*text) : base::failWith(text.error());
+        const auto fields = text ? parseLoadFile(*text) : std::unexpected(text.error());
         if (!fields) {
             return complain("--load " + flags.loadFile + ": " + fields.error().message);
         }

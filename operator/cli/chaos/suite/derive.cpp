@@ -261,13 +261,13 @@ Json sustainedSpec(const Subject& subject, const Load& load, const char* type, J
 
 // Lists the groups with only one pod, as in "web, database". Empty if every group is redundant.
 std::string groupsWithSinglePod(const Subject& subject) {
-    std::string names;
+    std::vector<std::string> names;
     for (const auto& group : subject.groups) {
         if (group.size == 1) {
-            names += (names.empty() ? "" : ", ") + group.name;
+            names.push_back(group.name);
         }
     }
-    return names;
+    return base::join(names, ", ");
 }
 
 Skip mayHitSinglePod(const std::string& groups) {
@@ -447,15 +447,10 @@ std::vector<Experiment> derive(const Subject& subject, const Load& load) {
 base::Result<std::vector<Experiment>> selectExperiments(std::vector<Experiment> all,
                                                         const std::vector<std::string>& names) {
     for (const auto& name : names) {
-        if (std::ranges::find(all, name, &Experiment::name) != all.end()) {
-            continue;
+        if (!std::ranges::contains(all, name, &Experiment::name)) {
+            return base::fail("this application has no experiment \"" + base::oneLine(name) +
+                              "\": choose from " + base::join(all, ", ", &Experiment::name));
         }
-        std::string known;
-        for (const auto& experiment : all) {
-            known += (known.empty() ? "" : ", ") + experiment.name;
-        }
-        return base::fail("this application has no experiment \"" + base::oneLine(name) +
-                          "\": choose from " + known);
     }
     std::erase_if(all, [&](const Experiment& experiment) {
         return names.empty() ? experiment.onlyByName

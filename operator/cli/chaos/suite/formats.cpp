@@ -69,18 +69,10 @@ std::vector<std::string> warningsOf(const Scorecard& card) {
     return out;
 }
 
-std::string joinedWith(const std::vector<std::string>& parts, const char* separator) {
-    std::string out;
-    for (const auto& part : parts) {
-        out += (out.empty() ? "" : separator) + part;
-    }
-    return out;
-}
-
 // Describes a run, as in "kill one web pod; run shop-suite-web-pod-1; targets: shop-web-x2x7k".
 std::string whatWasDone(const Row& row) {
     return row.action + (row.run.empty() ? "" : "; run " + row.run) +
-           (row.targets.empty() ? "" : "; targets: " + joinedWith(row.targets, ", ")) +
+           (row.targets.empty() ? "" : "; targets: " + base::join(row.targets, ", ")) +
            (row.release.empty() ? "" : "; release " + row.release);
 }
 
@@ -109,7 +101,7 @@ std::string scorecardText(const Scorecard& card) {
         out.append("Warning: ").append(warning).append("\n");
     }
     out += "Chaos suite of " + card.app + " in " + card.namespace_ + ": " +
-           nameOf(verdictOf(card)) + "\n  " + countsText(totals) + "\n";
+           api::word(verdictOf(card)) + "\n  " + countsText(totals) + "\n";
     for (const auto& [caption, value] : figuresOf(totals)) {
         if (!value.empty()) {
             out.append("  ").append(caption).append(": ").append(value).append("\n");
@@ -122,13 +114,13 @@ std::string scorecardText(const Scorecard& card) {
         {"EXPERIMENT", "RESULT", "OUTAGE", "WRITE GAP", "WRITES LOST", "MESSAGES LOST"}};
     std::string details;
     for (const auto& row : card.rows) {
-        std::vector<std::string> cells{row.name, nameOf(row.outcome)};
+        std::vector<std::string> cells{row.name, api::word(row.outcome)};
         for (const auto& [caption, value] : figuresOf(row)) {
             cells.push_back(value.empty() ? "-" : value);
         }
         table.push_back(std::move(cells));
-        details += "\n" + row.name + ": " + nameOf(row.outcome) + " (" + base::oneLine(row.reason) +
-                   ")\n  " + base::oneLine(whatWasDone(row)) + "\n";
+        details += "\n" + row.name + ": " + api::word(row.outcome) + " (" +
+                   base::oneLine(row.reason) + ")\n  " + base::oneLine(whatWasDone(row)) + "\n";
         for (const auto& detail : detailsOf(row)) {
             details += "  " + base::oneLine(detail) + "\n";
         }
@@ -151,7 +143,7 @@ void putLoss(const char* field, const Loss& loss, base::Json& out) {
 base::Json rowDocument(const Row& row) {
     base::Json out{{"name", row.name},
                    {"action", row.action},
-                   {"result", nameOf(row.outcome)},
+                   {"result", api::word(row.outcome)},
                    {"reason", row.reason},
                    {"details", row.details}};
     if (!row.run.empty()) {
@@ -168,8 +160,8 @@ base::Json rowDocument(const Row& row) {
     if (row.errorBudgetPercent) {
         out["errorBudgetPercent"] = *row.errorBudgetPercent;
     }
-    if (!row.loadStep.is_null()) {
-        out["loadStep"] = row.loadStep;
+    if (row.loadStep) {
+        out["loadStep"] = report::withSortedKeys(api::toJson(*row.loadStep));
     }
     for (const auto& finding : row.findings) {
         out["findings"].push_back(report::findingJson(finding));
@@ -201,7 +193,7 @@ base::Json scorecardDocument(const Scorecard& card) {
     if (const auto warnings = warningsOf(card); !warnings.empty()) {
         out["warnings"] = warnings;
     }
-    out["verdict"] = nameOf(verdictOf(card));
+    out["verdict"] = api::word(verdictOf(card));
     out["totals"] = std::move(summary);
     out["experiments"] = base::Json::array();
     for (const auto& row : card.rows) {
@@ -220,7 +212,7 @@ std::string htmlRow(const Row& row) {
     const char* style = row.outcome == Outcome::Resilient ? "yes"
                         : row.outcome == Outcome::Skipped ? ""
                                                           : "no";
-    std::string out = "<tr>" + report::cell(row.name) + report::cell(nameOf(row.outcome), style);
+    std::string out = "<tr>" + report::cell(row.name) + report::cell(api::word(row.outcome), style);
     for (const auto& [caption, value] : figuresOf(row)) {
         out += report::cell(value.empty() ? "-" : value, "n");
     }
@@ -228,7 +220,7 @@ std::string htmlRow(const Row& row) {
 }
 
 std::string htmlDetails(const Row& row) {
-    std::string out = "<h2>" + report::escaped(row.name) + ": " + nameOf(row.outcome) +
+    std::string out = "<h2>" + report::escaped(row.name) + ": " + api::word(row.outcome) +
                       "</h2><p class=\"sub\">" + report::escaped(whatWasDone(row)) + "</p><ul>";
     for (const auto& detail : detailsOf(row)) {
         out += "<li>" + report::escaped(detail) + "</li>";
@@ -249,7 +241,7 @@ std::string blindSpotsHtml(const Scorecard& card) {
 
 std::string scorecardHtml(const Scorecard& card) {
     const auto totals = totalsOf(card);
-    const std::string verdict = nameOf(verdictOf(card));
+    const auto& verdict = api::word(verdictOf(card));
     const auto title = "Chaos suite of " + card.app;
     std::string body = report::findingsHtml(fixesOf(card));
     for (const auto& warning : warningsOf(card)) {
@@ -295,7 +287,7 @@ std::string junitCase(const std::string& suite, const Row& row) {
                                     : row.outcome == Outcome::Inconclusive ? "error"
                                                                            : "failure";
         out += "      <" + element +
-               xmlAttribute("message", row.reason + ": " + joinedWith(row.details, "; ")) + "/>\n";
+               xmlAttribute("message", row.reason + ": " + base::join(row.details, "; ")) + "/>\n";
     }
     std::vector<std::string> lines{whatWasDone(row)};
     for (auto [caption, value] : figuresOf(row)) {
@@ -305,7 +297,7 @@ std::string junitCase(const std::string& suite, const Row& row) {
     }
     const auto details = detailsOf(row);
     lines.insert(lines.end(), details.begin(), details.end());
-    return out + "      <system-out>" + report::escaped(joinedWith(lines, "\n")) +
+    return out + "      <system-out>" + report::escaped(base::join(lines, "\n")) +
            "</system-out>\n    </testcase>\n";
 }
 
@@ -318,10 +310,10 @@ std::string junitProperties(const Scorecard& card) {
     };
     for (const auto& fix : fixesOf(card)) {
         const auto [name, value] = report::findingProperty(fix.finding);
-        add(name, value + "; seen in " + joinedWith(fix.seenIn, ", "));
+        add(name, value + "; seen in " + base::join(fix.seenIn, ", "));
     }
     if (const auto warnings = warningsOf(card); !warnings.empty()) {
-        add("warning", joinedWith(warnings, "; "));
+        add("warning", base::join(warnings, "; "));
     }
     for (const auto& spot : card.blindSpots) {
         add("not looked for: " + spot.weakness, spot.needs);

@@ -9,7 +9,7 @@ namespace cli::suite {
 base::Result<base::Json> parseLoadFile(const std::string& text) {
     const auto documents = parseYaml(text);
     if (!documents) {
-        return base::failWith(documents.error());
+        return std::unexpected(documents.error());
     }
     if (documents->size() != 1) {
         return base::fail("it has " + std::to_string(documents->size()) +
@@ -22,7 +22,7 @@ base::Result<base::Json> parseLoadFile(const std::string& text) {
     api::Fields from(spec, "spec", problem);
     api::readLoad(from, parsed);
     if (problem.found()) {
-        return base::fail(problem.all.front());
+        return base::fail(problem.all.front().line);
     }
     for (const char* rate : {"requestsPerSecond", "writesPerSecond", "messagesPerSecond"}) {
         if (fields.contains(rate)) {
@@ -31,7 +31,7 @@ base::Result<base::Json> parseLoadFile(const std::string& text) {
         }
     }
     if (const auto usable = api::checkJourneys(parsed.journeys, parsed.closingChecks); !usable) {
-        return base::failWith(usable.error());
+        return std::unexpected(usable.error());
     }
     return fields;
 }

@@ -1,5 +1,6 @@
 #include "cli/chaos/suite/observe.h"
 
+#include <format>
 #include <map>
 #include <ostream>
 #include <utility>
@@ -19,19 +20,17 @@ std::string whyNotReady(const base::Json& object) {
     if (!app.ready) {
         return app.readyMessage.empty() ? "its Ready condition is not True" : app.readyMessage;
     }
-    if (app.reconciling || base::intAt(object, "/status/observedGeneration") != app.generation) {
+    const auto status = api::statusIn<api::AppStatus>(object);
+    if (app.reconciling || status.observedGeneration != app.generation) {
         return "a change is being rolled out";
     }
     if (app.activity.busy != chaos::topology::Busy::No) {
         return app.activity.why;
     }
     // An application is Ready even with a standby missing, so each replicated set is checked too.
-    for (const auto& set : base::arrayAt(object, "/status/sets")) {
-        const auto ready = base::intAt(set, "/ready").value_or(0);
-        const auto size = base::intAt(set, "/size").value_or(0);
-        if (ready < size) {
-            return base::textAt(set, "/name") + " has " + std::to_string(ready) + " of " +
-                   std::to_string(size) + " members ready";
+    for (const auto& set : status.sets) {
+        if (set.ready < set.size) {
+            return std::format("{} has {} of {} members ready", set.name, set.ready, set.size);
         }
     }
     return "";
@@ -87,7 +86,7 @@ base::Result<base::Json> awaitReady(const ChaosCluster& cluster, const std::stri
 base::Result<Subject> readSubject(const ChaosCluster& cluster, const base::Json& app) {
     const auto nodes = listIfAllowed(cluster.client, chaos::kNodes, {});
     if (!nodes) {
-        return base::failWith(nodes.error());
+        return std::unexpected(nodes.error());
     }
     kube::ListOptions options;
     options.namespace_ = cluster.namespace_;
@@ -96,7 +95,7 @@ base::Result<Subject> readSubject(const ChaosCluster& cluster, const base::Json&
                             base::textAt(app, "/metadata/name") + ",!" + chaos::probes::kRunLabel;
     const auto objects = listIfAllowed(cluster.client, chaos::kPods, options);
     if (!objects) {
-        return base::failWith(objects.error());
+        return std::unexpected(objects.error());
     }
     std::map<std::string, std::string> zoneOfNode;
     for (const auto& object : *nodes) {

@@ -17,19 +17,11 @@ constexpr int64_t kDefaultDrainSeconds = 300;
 std::vector<std::string> queuesWithWorkers(const Subject& subject) {
     std::vector<std::string> names;
     for (const auto& worker : subject.app.workers) {
-        if (!worker.queue.empty() && std::ranges::find(names, worker.queue) == names.end()) {
+        if (!worker.queue.empty() && !std::ranges::contains(names, worker.queue)) {
             names.push_back(worker.queue);
         }
     }
     return names;
-}
-
-std::string commaSeparated(const std::vector<std::string>& names) {
-    std::string out;
-    for (const auto& name : names) {
-        out += (out.empty() ? "" : ", ") + name;
-    }
-    return out;
 }
 
 // Returns the time that the workers' `scaling` promises for this many messages, plus startup time.
@@ -63,7 +55,7 @@ Experiment queueBurstExperiment(const Subject& subject, const Load& load,
     if (load.burstQueue.empty() && queues.size() > 1) {
         out.skip =
             Skip{"NoBurstQueue", "several queues have workers: pass --burst-queue with one of " +
-                                     commaSeparated(queues)};
+                                     base::join(queues, ", ")};
         return out;
     }
     const auto& queue = load.burstQueue.empty() ? queues.front() : load.burstQueue;
@@ -101,7 +93,8 @@ base::Status checkBurst(const Subject& subject, const Load& load) {
     }
     if (!load.burstQueue.empty() && std::ranges::find(queues, load.burstQueue) == queues.end()) {
         return base::fail("--burst-queue \"" + base::oneLine(load.burstQueue) +
-                          "\" is not a queue with workers: choose from " + commaSeparated(queues));
+                          "\" is not a queue with workers: choose from " +
+                          base::join(queues, ", "));
     }
     return {};
 }

@@ -125,7 +125,7 @@ Scorecard runSuite(const ChaosCluster& cluster, const base::Json& app,
         progress << "[" << card.rows.size() + 1 << "/" << experiments.size() << "] "
                  << experiment.name << std::endl;
         auto [row, stop] = attemptExperiment(cluster, card.app, experiment, options, progress);
-        progress << row.name << ": " << nameOf(row.outcome) << " (" << base::oneLine(row.reason)
+        progress << row.name << ": " << api::word(row.outcome) << " (" << base::oneLine(row.reason)
                  << ")\n"
                  << std::endl;
         card.rows.push_back(std::move(row));

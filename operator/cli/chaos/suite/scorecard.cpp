@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
-#include <cstdlib>
+#include <format>
 #include <string_view>
 
+#include "base/decimal.h"
+#include "base/text.h"
 #include "chaos/model/status.h"
 #include "chaos/report/report.h"
 #include "chaos/verdict/expectations.h"
@@ -23,27 +25,16 @@ bool isRefusal(std::string_view reason) {
         "NodeUnderFault",  "OthersAffected",     "OthersUnknown",     "NoDatabase",
         "NoQueue",         "NoAutoscaler",       "AnotherRunActive",  "Contradiction",
         "NothingExpected", "AbortTooEarly",      "TooManyWrites"};
-    return std::ranges::find(kRefusals, reason) != kRefusals.end();
+    return std::ranges::contains(kRefusals, reason);
 }
 
-Outcome outcomeOf(const base::Json& run) {
-    const auto verdict = base::textAt(run, "/status/verdict");
-    for (const auto outcome : {Outcome::Resilient, Outcome::Degraded, Outcome::Failed}) {
-        if (verdict == nameOf(outcome)) {
-            return outcome;
-        }
-    }
-    return isRefusal(base::textAt(run, "/status/reason")) ? Outcome::Skipped
-                                                          : Outcome::Inconclusive;
-}
-
-Loss lossOf(const base::Json& run, const std::string& ledger, const std::string& rate) {
-    const auto measured = "/status/measurements/" + ledger;
-    // If the test writes or messages ran but left no measurements, the loss is unknown, not zero.
-    const bool ran = base::at(run, "/status/intentAt") != nullptr &&
-                     base::at(run, "/spec/load/" + rate) != nullptr;
-    return {.tested = ran || base::at(run, measured) != nullptr,
-            .count = base::intAt(run, measured + "/lost")};
+Outcome outcomeOf(const chaos::run::Status& status) {
+    using chaos::run::Verdict;
+    return status.verdict == Verdict::Resilient  ? Outcome::Resilient
+           : status.verdict == Verdict::Degraded ? Outcome::Degraded
+           : status.verdict == Verdict::Failed   ? Outcome::Failed
+           : isRefusal(status.reason)            ? Outcome::Skipped
+                                                 : Outcome::Inconclusive;
 }
 
 void addLoss(const Loss& loss, Loss& total) {
@@ -59,37 +50,43 @@ void addLoss(const Loss& loss, Loss& total) {
     }
 }
 
-std::optional<double> failedSecondsOf(const base::Json& run) {
-    const auto during = base::intAt(run, "/status/measurements/during/failed");
-    const auto after = base::intAt(run, "/status/measurements/after/failed").value_or(0);
-    const auto rate = base::intAt(run, "/spec/load/requestsPerSecond").value_or(0);
-    if (!during || rate <= 0) {
-        return std::nullopt;
+std::string loadStepText(const chaos::run::LoadStepMeasure& step) {
+    const auto served = std::format("{} of {} requests a second were served under the added load",
+                                    step.servedPerSecond, step.sentPerSecond);
+    if (step.errorsAfterMilliseconds == 0) {
+        return served + ", and none failed after it";
     }
-    return static_cast<double>(*during + after) / static_cast<double>(rate);
+    return std::format("{}, and errors outlasted it by {}{}", served,
+                       step.errorsEnded ? "" : "at least ",
+                       chaos::verdict::seconds(step.errorsAfterMilliseconds));
 }
 
-std::string loadStepText(const base::Json& step) {
-    const auto number = [&](const char* field) { return base::intAt(step, field).value_or(0); };
-    const auto served = std::to_string(number("/servedPerSecond")) + " of " +
-                        std::to_string(number("/sentPerSecond")) +
-                        " requests a second were served under the added load, and ";
-    const auto after = number("/errorsAfterMilliseconds");
-    if (after == 0) {
-        return served + "none failed after it";
+void addMeasurements(const base::Json& run, const chaos::run::Status& status, Row& row) {
+    const auto all = status.measurements.value_or(chaos::run::Measurements());
+    const auto lossOf = [&](const std::optional<chaos::run::LedgerMeasure>& ledger,
+                            const char* rate) {
+        // If the test writes or messages ran but left no measurements, the loss is unknown, not zero.
+        return ledger ? Loss{true, ledger->lost}
+                      : Loss{status.intentAt && base::at(run, rate) != nullptr};
+    };
+    row.lostWrites = lossOf(all.writes, "/spec/load/writesPerSecond");
+    row.lostMessages = lossOf(all.messages, "/spec/load/messagesPerSecond");
+    if (all.errors) {
+        row.outageMilliseconds = all.errors->lastedMilliseconds;
     }
-    return served + "errors outlasted it by " +
-           (base::boolAt(step, "/errorsEnded") == true ? "" : "at least ") +
-           chaos::verdict::seconds(after);
+    if (all.writes) {
+        row.writeGapMilliseconds = all.writes->longestGapMilliseconds;
+    }
+    const auto rate = base::intAt(run, "/spec/load/requestsPerSecond").value_or(0);
+    if (status.measurements && rate > 0) {
+        row.failedSeconds =
+            static_cast<double>(all.during.failed + all.after.failed) / static_cast<double>(rate);
+    }
+    row.p99Microseconds = std::max(all.before.p99Microseconds, all.during.p99Microseconds);
+    row.loadStep = all.loadStep;
 }
 
 }  // namespace
-
-const char* nameOf(Outcome outcome) {
-    static constexpr std::array kNames{"Resilient", "Degraded", "Failed", "Inconclusive",
-                                       "Skipped"};
-    return kNames.at(static_cast<size_t>(outcome));
-}
 
 Row skippedRow(const Experiment& experiment, const Skip& skip) {
     return {.name = experiment.name,
@@ -100,58 +97,39 @@ Row skippedRow(const Experiment& experiment, const Skip& skip) {
 }
 
 Row rowOfRun(const Experiment& experiment, const base::Json& run) {
-    Row row{
-        .name = experiment.name,
-        .action = experiment.action,
-        .outcome = outcomeOf(run),
-        .reason = base::textAt(run, "/status/reason"),
-        .details = {},
-        .run = base::textAt(run, "/metadata/name"),
-        .outageMilliseconds = base::intAt(run, "/status/measurements/errors/lastedMilliseconds"),
-        .writeGapMilliseconds =
-            base::intAt(run, "/status/measurements/writes/longestGapMilliseconds"),
-        .lostWrites = lossOf(run, "writes", "writesPerSecond"),
-        .lostMessages = lossOf(run, "messages", "messagesPerSecond"),
-        .warning = chaos::report::warningOf(run),
-        .failedSeconds = failedSecondsOf(run),
-        .release = chaos::report::releaseText(run.value("status", base::Json::object()))};
-    row.findings = chaos::report::findingsIn(run.value("status", base::Json::object()));
-    row.caveats = chaos::report::caveatsOf(run);
-    const bool missed = row.reason == "TargetMissed";
-    row.mayHaveMissed = missed || chaos::report::mayHaveMissedItsFault(run);
-    row.p99Microseconds =
-        std::max(base::intAt(run, "/status/measurements/before/p99Microseconds").value_or(0),
-                 base::intAt(run, "/status/measurements/during/p99Microseconds").value_or(0));
-    if (missed && experiment.skipIfMissed) {
-        row.outcome = Outcome::Skipped;
-    }
-    for (const auto& reason : base::arrayAt(run, "/status/reasons")) {
-        if (reason.is_string()) {
-            row.details.push_back(reason.get<std::string>());
-        }
-    }
+    const auto status = api::statusIn<chaos::run::Status>(run);
+    const bool missed = status.reason == "TargetMissed";
+    Row row{.name = experiment.name,
+            .action = experiment.action,
+            .outcome = missed && experiment.skipIfMissed ? Outcome::Skipped : outcomeOf(status),
+            .reason = status.reason,
+            .details = status.reasons,
+            .run = base::textAt(run, "/metadata/name"),
+            .release = chaos::report::releaseText(status),
+            .findings = status.findings,
+            .caveats = chaos::report::caveatsOf(run, status),
+            .mayHaveMissed = missed || chaos::report::mayHaveMissedItsFault(run, status)};
+    row.warning = base::join(row.caveats, "; ");
+    addMeasurements(run, status, row);
     if (auto harm = chaos::report::remainingHarm(run); !harm.empty()) {
         row.details.push_back(std::move(harm));
     }
     if (!experiment.ifUnreached.empty() && row.mayHaveMissed) {
         row.details.push_back(experiment.ifUnreached);
     }
-    for (const auto& target : base::arrayAt(run, "/status/targets")) {
-        row.targets.push_back(base::textAt(target, "/name"));
+    for (const auto& target : status.targets) {
+        row.targets.push_back(target.name);
     }
-    if (const auto* step = base::at(run, "/status/measurements/loadStep")) {
-        row.loadStep = *step;
-        row.details.push_back(loadStepText(*step));
+    if (row.loadStep) {
+        row.details.push_back(loadStepText(*row.loadStep));
     }
-    const auto before = base::intAt(run, "/status/scaling/before");
-    const auto peak = base::intAt(run, "/status/scaling/peak");
-    // A surge is too short for an autoscaler, so a missing scale-up is not reported for it.
-    if (before && peak && (*peak > *before || experiment.name != "surge")) {
-        row.details.push_back(*peak > *before
-                                  ? "the autoscaler went from " + std::to_string(*before) + " to " +
-                                        std::to_string(*peak) + " web pods"
-                                  : "the autoscaler added no pods: to exercise it, raise --rate or "
-                                    "choose a --path that takes more CPU");
+    if (const auto& scaling = status.scaling; scaling && scaling->peak > scaling->before) {
+        row.details.push_back(std::format("the autoscaler went from {} to {} web pods",
+                                          scaling->before, scaling->peak));
+    } else if (scaling && experiment.name != "surge") {  // a surge is too short for an autoscaler
+        row.details.emplace_back(
+            "the autoscaler added no pods: to exercise it, raise --rate or choose a --path that "
+            "takes more CPU");
     }
     return row;
 }
@@ -159,7 +137,8 @@ Row rowOfRun(const Experiment& experiment, const base::Json& run) {
 void chargeErrorBudget(const base::Json& app, Scorecard& card) {
     constexpr double kMonthSeconds = 30.0 * 24 * 3600;
     const auto target = base::textAt(app, "/spec/monitoring/availabilityTarget");
-    const double budgetSeconds = kMonthSeconds * (1 - std::strtod(target.c_str(), nullptr) / 100);
+    const double budgetSeconds =
+        kMonthSeconds * (1 - base::decimalNumber(target).value_or(0) / 100);
     if (target.empty() || budgetSeconds <= 0) {
         return;
     }
@@ -206,14 +185,14 @@ std::string whyStopAfter(const base::Json& run) {
         return harm;
     }
     // A user who aborts a run does not want the next fault a moment later.
-    return base::textAt(run, "/status/reason") == chaos::run::kAborted
+    return api::statusIn<chaos::run::Status>(run).reason == chaos::run::kAborted
                ? "run " + base::textAt(run, "/metadata/name") + " was aborted"
                : "";
 }
 
 Outcome verdictOf(const Scorecard& card) {
     const auto has = [&](Outcome outcome) {
-        return std::ranges::find(card.rows, outcome, &Row::outcome) != card.rows.end();
+        return std::ranges::contains(card.rows, outcome, &Row::outcome);
     };
     for (const auto outcome : {Outcome::Failed, Outcome::Degraded, Outcome::Inconclusive}) {
         if (has(outcome)) {

@@ -13,8 +13,7 @@
 namespace cli::suite {
 
 // A run's verdict, or Skipped if no run started or the controller refused it.
-enum class Outcome { Resilient, Degraded, Failed, Inconclusive, Skipped };
-const char* nameOf(Outcome outcome);
+SA_WORDS(Outcome, Resilient, Degraded, Failed, Inconclusive, Skipped);
 
 // The number of acknowledged writes or messages that were missing after the fault.
 struct Loss {
@@ -38,8 +37,8 @@ struct Row {
     std::string warning = {};                  // the warning in the run's report, if any
     std::optional<double> failedSeconds = {};  // failed requests divided by the request rate
     std::optional<double> errorBudgetPercent = {};
-    base::Json loadStep = nullptr;  // the run's `status.measurements.loadStep`
-    std::string release = {};       // the release that the run tested, if recorded
+    std::optional<chaos::run::LoadStepMeasure> loadStep = {};
+    std::string release = {};  // the release that the run tested, if recorded
     std::vector<chaos::run::Finding> findings = {};
     std::vector<std::string> caveats = {};  // the individual caveats in `warning`
     bool mayHaveMissed = false;             // no evidence shows that the load hit the fault

@@ -13,7 +13,7 @@ namespace {
 base::Status addFinishedRun(const base::Json& run, Scorecard& card) {
     const auto name = base::textAt(run, "/metadata/name");
     const auto app = base::textAt(run, "/spec/app");
-    if (base::textAt(run, "/status/verdict").empty()) {
+    if (!api::statusIn<chaos::run::Status>(run).verdict) {
         return base::fail("ChaosRun " + name +
                           " has no verdict yet: kubectl scalableapp chaos watch " + name + " -n " +
                           card.namespace_);
@@ -39,7 +39,7 @@ int scorecardCommand(const Globals& globals, const ScorecardFlags& flags) {
     }
     Scorecard card{.namespace_ = session->namespace_, .app = {}, .startedAt = {}};
     for (const auto& name : flags.runs) {
-        if (std::ranges::find(card.rows, name, &Row::run) != card.rows.end()) {
+        if (std::ranges::contains(card.rows, name, &Row::run)) {
             continue;  // a run that is named twice must not count twice in the totals
         }
         const kube::ObjectKey key{card.namespace_, name};

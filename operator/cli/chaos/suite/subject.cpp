@@ -96,7 +96,7 @@ void addServers(const chaos::topology::App& seen, Subject& out) {
     }
 }
 
-Group workerGroup(const api::ScalableApp& app, const base::Json& object) {
+Group workerGroup(const api::ScalableApp& app) {
     int64_t size = 0;
     int64_t startupSeconds = 0;
     bool scaledExternally = false;
@@ -106,8 +106,8 @@ Group workerGroup(const api::ScalableApp& app, const base::Json& object) {
         scaledExternally = scaledExternally || worker.scaling.external;
     }
     // The spec does not have an external autoscaler's minimum, so the current count is used.
-    if (scaledExternally) {
-        size = base::intAt(object, "/status/workers/replicas").value_or(size);
+    if (scaledExternally && app.status.workers) {
+        size = app.status.workers->replicas;
     }
     return statelessGroup("worker", "Workers", size, "a worker's replicas or scaling.minReplicas",
                           startupSeconds);
@@ -134,7 +134,7 @@ base::Result<Subject> subjectOf(const base::Json& object, std::vector<chaos::top
     }
     const auto seen = chaos::topology::parseApp(object);
     // A standby region has a read-only database and runs no workers.
-    const bool writable = base::boolAt(object, "/status/geo/writable").value_or(true);
+    const bool writable = app->status.geo->writable.value_or(true);
     Subject out{.app = std::move(*app),
                 .groups = {},
                 .pods = std::move(pods),
@@ -143,7 +143,7 @@ base::Result<Subject> subjectOf(const base::Json& object, std::vector<chaos::top
     addServers(seen, out);
     const auto& workers = out.app.workers;
     if (writable && std::ranges::any_of(workers, [](const auto& one) { return !one.http; })) {
-        out.groups.push_back(workerGroup(out.app, object));
+        out.groups.push_back(workerGroup(out.app));
     }
     for (const auto& worker : workers) {
         if (worker.http) {

@@ -2,20 +2,19 @@
 
 #include <algorithm>
 #include <chrono>
-#include <ranges>
 
 #include "api/labels.h"
 #include "plan/common/children.h"
 #include "plan/common/names.h"
 #include "plan/common/region.h"
 #include "plan/common/requeue.h"
+#include "plan/database/regions/report.h"
 
 namespace plan {
 namespace {
 
 // The time that Kubernetes gets to start the missed run of a new CronJob.
 constexpr std::chrono::minutes kCatchUpTime{2};
-constexpr size_t kMostStoppedJobs = 32;
 constexpr size_t kLongestStoppedJobName = 63;
 
 // Returns the CronJobs of the jobs tier by job name.
@@ -64,7 +63,7 @@ std::map<std::string, int64_t> jobStopTimes(const api::ScalableApp& app, const O
     // Begin with the times of the previous handover, whose remaining runs may not have started yet.
     auto times = jobsStoppedAt(app);
     const auto tooLate =
-        app.remembered.region.drainingSince.value_or(observed.now) - kJobStartingDeadline;
+        app.status.geo->drainingSince.value_or(observed.now) - kJobStartingDeadline;
     for (const auto& [job, cronJob] : cronJobsByRole(observed)) {
         auto& time =
             times.try_emplace(job, std::max(cronJobCreation(*cronJob), tooLate)).first->second;
@@ -78,19 +77,18 @@ std::map<std::string, int64_t> jobStopTimes(const api::ScalableApp& app, const O
 }
 
 void followStoppedJobs(const api::ScalableApp& app, const Observed& observed,
-                       const std::map<std::string, int64_t>& told, TierState& out) {
-    constexpr const char* kField = "jobsStoppedAt";
+                       const std::map<std::string, int64_t>& reported, TierState& out) {
+    auto& stopped = out.summary.geo.edit().jobsStoppedAt;
     // The times are taken over only once in a term. Otherwise a CronJob that is created again later
     // would repeat a run.
-    if (base::intAt(out.summary, "/term") != app.remembered.region.term) {
-        out.summary.erase(kField);
-        for (const auto& [job, seconds] : told | std::views::take(kMostStoppedJobs)) {
-            out.summary[kField][job.substr(0, kLongestStoppedJobName)] =
-                base::formatTime(base::WallTime(
-                    std::chrono::seconds(std::clamp<int64_t>(seconds, 0, INT32_MAX * int64_t{2}))));
+    if (out.summary.geo->term != app.status.geo->term) {
+        stopped.clear();
+        for (const auto& [job, seconds] : reported) {
+            stopped[job.substr(0, kLongestStoppedJobName)] =
+                base::formatTime(reportedTime(seconds));
         }
     } else if (writesHere(app) && !isDraining(app) && haveCaughtUp(app, observed, out)) {
-        out.summary.erase(kField);
+        stopped.clear();
     }
 }
 

@@ -18,8 +18,8 @@ const base::Json* unsuspendedCronJob(const Observed& observed);
 std::map<std::string, int64_t> jobStopTimes(const api::ScalableApp& app, const Observed& observed);
 
 // Keeps `status.geo.jobsStoppedAt` from the start of a term until the CronJobs have caught up.
-// `told` has the stop times that the members report.
+// `reported` has the stop times that the members report.
 void followStoppedJobs(const api::ScalableApp& app, const Observed& observed,
-                       const std::map<std::string, int64_t>& told, TierState& out);
+                       const std::map<std::string, int64_t>& reported, TierState& out);
 
 }  // namespace plan

@@ -1,7 +1,8 @@
 #include "plan/database/regions/regions.h"
-#include "plan/common/worker_routes.h"
 
 #include <algorithm>
+#include <format>
+#include <tuple>
 
 #include "plan/backup/repository.h"
 #include "plan/cache/flush.h"
@@ -9,6 +10,7 @@
 #include "plan/common/lost_status.h"
 #include "plan/common/names.h"
 #include "plan/common/requeue.h"
+#include "plan/common/worker_routes.h"
 #include "plan/database/observed.h"
 #include "plan/database/regions/jobs.h"
 #include "plan/database/regions/report.h"
@@ -18,9 +20,8 @@
 namespace plan {
 namespace {
 
+using api::RegionState;
 using api::ScalableApp;
-using base::Json;
-using base::textAt;
 using namespace std::chrono_literals;
 
 constexpr const char* kTier = "geo";
@@ -64,9 +65,9 @@ const std::vector<Remedy>& remedies() {
     return kAll;
 }
 
-std::optional<Cause> causeIn(const contract::RegionTag& tag, const Json& summary) {
+std::optional<Cause> causeIn(const contract::RegionTag& tag, const api::GeoStatus& status) {
     const auto& reason = tag.reason;
-    if (std::ranges::none_of(remedies(), [&](const Remedy& one) { return reason == one.reason; })) {
+    if (!std::ranges::contains(remedies(), reason, &Remedy::reason)) {
         return std::nullopt;
     }
     Cause out{.reason = reason,
@@ -76,8 +77,8 @@ std::optional<Cause> causeIn(const contract::RegionTag& tag, const Json& summary
     for (const char* lasting : {"Fenced", "ForeignData", "TwoPrimaries", "PromotionRefused"}) {
         out.needsHelp = out.needsHelp || reason == lasting;
     }
-    if (summary.contains("lastCaughtUp")) {
-        out.detail += "; last caught up at " + textAt(summary, "/lastCaughtUp");
+    if (status.lastCaughtUp) {
+        out.detail += "; last caught up at " + base::formatTime(*status.lastCaughtUp);
     }
     return out;
 }
@@ -86,19 +87,17 @@ std::optional<Cause> causeIn(const contract::RegionTag& tag, const Json& summary
 // because a refused handover would otherwise stop the jobs forever.
 void followDrain(const ScalableApp& app, const api::Geo& geo, const Observed& observed,
                  TierState& out) {
+    auto& status = out.summary.geo.edit();
     const bool drains = geo.primary.region != geo.region && out.serving &&
-                        geo.primary.term > out.summary.value("term", 0) &&
-                        out.summary.value("writable", false) &&
+                        geo.primary.term > status.term.value_or(0) && status.writable == true &&
                         app.management == api::Management::Manage;
     if (!drains) {
-        out.summary.erase("drainingSince");
+        status.drainingSince.reset();
         return;
     }
-    if (!out.summary.contains("drainingSince")) {
-        out.summary["drainingSince"] = base::formatTime(observed.now);
-    }
+    status.drainingSince = status.drainingSince.value_or(observed.now);
     const auto waits = undrained(app, observed);
-    out.summary["state"] = "HandingOver";
+    status.state = RegionState::HandingOver;
     out.progress =
         "handing over to " + geo.primary.region + (waits.empty() ? "" : ", waiting for " + waits);
     if (const auto deadline = drainDeadline(app); deadline && observed.now < *deadline) {
@@ -106,13 +105,14 @@ void followDrain(const ScalableApp& app, const api::Geo& geo, const Observed& ob
     }
 }
 
-std::string progressOf(const api::Geo& geo, const contract::RegionTag& tag, const Json& summary) {
-    if (!summary.contains("term")) {
+std::string progressOf(const api::Geo& geo, const contract::RegionTag& tag,
+                       const api::GeoStatus& status) {
+    if (!status.term) {
         return lineOf(tag.message.value_or(""), kLongestRegionMessage);
     }
-    const auto primary = textAt(summary, "/primary");
-    const int64_t term = summary.value("term", int64_t{0});
-    std::string out = textAt(summary, "/state") == "HandingOver" ? "handing over to " + primary
+    const auto& primary = status.primary;
+    const int64_t term = *status.term;
+    std::string out = status.state == RegionState::HandingOver ? "handing over to " + primary
                       : primary == geo.region ? geo.region + " is the primary region"
                                               : geo.region + " follows " + primary;
     out += " in term " + std::to_string(term);
@@ -125,27 +125,25 @@ std::string progressOf(const api::Geo& geo, const contract::RegionTag& tag, cons
     return out;
 }
 
-void announceChange(const ScalableApp& app, TierState& out) {
-    const auto before = app.remembered.region.term;
-    const int64_t term = out.summary.value("term", int64_t{0});
-    if (before && term > *before) {
-        const bool forced = out.summary.value("forcedTerm", int64_t{0}) == term;
-        out.events.push_back({.warning = forced,
-                              .reason = "PrimaryRegionChanged",
-                              .action = "Observe",
-                              .note = textAt(out.summary, "/primary") +
-                                      " is the primary region in term " + std::to_string(term) +
-                                      (forced ? ", without a handover" : "")});
+// Returns the fields that other tiers read from the stored status.
+auto fieldsForOtherTiers(const api::GeoStatus& status) {
+    return std::tie(status.writable, status.drainingSince, status.migrated, status.peerPurge,
+                    status.peerReleases, status.peerWrites, status.forcedTerm, status.takeoverTerm,
+                    status.flushedTerm, status.term);
+}
+
+void announceChange(const api::GeoStatus& before, const api::GeoStatus& status, TierState& out) {
+    if (before.term && status.term > before.term) {
+        const bool forced = status.forcedTerm == status.term;
+        out.events.push_back(
+            {.warning = forced,
+             .reason = "PrimaryRegionChanged",
+             .action = "Observe",
+             .note = std::format("{} is the primary region in term {}{}", status.primary,
+                                 *status.term, forced ? ", without a handover" : "")});
     }
-    // Reconcile again soon after one of these fields changes, because other tiers read them from
-    // the stored status.
-    for (const std::string field :
-         {"writable", "drainingSince", "migrated", "peerPurge", "peerReleases", "peerWrites",
-          "forcedTerm", "takeoverTerm", "flushedTerm", "term"}) {
-        const auto* last = base::at(app.remembered.region.summary, "/" + field);
-        if (!base::sameJson(last == nullptr ? Json() : *last, out.summary.value(field, Json()))) {
-            sooner(out.requeueAfter, 100ms);
-        }
+    if (before.isRecovered || fieldsForOtherTiers(before) != fieldsForOtherTiers(status)) {
+        sooner(out.requeueAfter, 100ms);
     }
 }
 
@@ -156,46 +154,46 @@ TierState state(const ScalableApp& app, const Observed& observed) {
     const auto reported = joinedRegionTag(app, tags);
     const auto tag = reported.value_or(contract::RegionTag{});
     TierState out;
-    out.summary = regionSummaryOf(app, tags);
-    if (const auto takeover = base::intAt(out.summary, "/takeoverTerm");
-        takeover && redisIsFlushed(app, observed, *takeover)) {
-        out.summary["flushedTerm"] = *takeover;
+    auto& status = out.summary.geo.edit();
+    status = regionSummaryOf(app, tags);
+    if (status.takeoverTerm > 0 && redisIsFlushed(app, observed, status.takeoverTerm)) {
+        status.flushedTerm = status.takeoverTerm;
     }
     followStoppedJobs(app, observed, tag.jobs, out);
-    out.cause = causeIn(tag, out.summary);
-    out.progress =
-        reported ? progressOf(geo, tag, out.summary) : "waiting for the database's members";
-    const auto name = tag.state.value_or("");
-    out.serving = !out.cause && (tag.inSync || (!hasPeer && name == "Primary"));
+    out.cause = causeIn(tag, status);
+    out.progress = reported ? progressOf(geo, tag, status) : "waiting for the database's members";
+    const auto role = api::parseWord<RegionState>(tag.state.value_or(""));
+    out.serving = !out.cause && (tag.inSync || (!hasPeer && role == RegionState::Primary));
     followDrain(app, geo, observed, out);
-    const bool inForce = geo.primary.term <= out.summary.value("term", int64_t{0});
+    const bool inForce = geo.primary.term <= status.term.value_or(0);
     const bool copying = tag.reason == "Copying";
     out.hasOwnTimeout = copying;  // a standby's copy is not bound by the progress deadline
     // The tier is settled even if the other region is down, because the primary region serves
     // without it.
-    out.settled = inForce && !copying && (name == "Primary" || name == "Following") &&
+    out.settled = inForce && !copying &&
+                  (role == RegionState::Primary || role == RegionState::Following) &&
                   tag.reason != "TwoPrimaries";
-    out.doing = !reported                           ? "WaitingForPrimary"
-                : copying                           ? "Copying"
-                : !inForce || name == "HandingOver" ? "HandingOver"
-                                                    : "CatchingUp";
-    if (textAt(out.summary, "/state") == "HandingOver") {
+    out.doing = !reported                                      ? "WaitingForPrimary"
+                : copying                                      ? "Copying"
+                : !inForce || role == RegionState::HandingOver ? "HandingOver"
+                                                               : "CatchingUp";
+    if (status.state == RegionState::HandingOver) {
         reportObserved(
             app,
-            {.kind = "Handover",
+            {.kind = api::OperationKind::Handover,
              .set = databaseName(app),
-             .step = out.summary.contains("drainingSince") && name != "HandingOver" ? "Draining"
-                                                                                    : "HandingOver",
+             .step = status.drainingSince && role != RegionState::HandingOver ? "Draining"
+                                                                              : "HandingOver",
              .message = out.progress},
             observed.now, out);
     }
-    announceChange(app, out);
+    announceChange(*app.status.geo, status, out);
     return out;
 }
 
 // Infers from the children whether this region accepts writes: only the writing region has active
 // CronJobs and workers without `http`. Returns nothing if the spec has neither.
-std::optional<bool> runsWhatWrites(const ScalableApp& app, const Observed& observed) {
+std::optional<bool> childrenShowWritable(const ScalableApp& app, const Observed& observed) {
     for (const char* tier : {"workers", kJobsTier, kBackupTier}) {
         for (const auto* child : childrenOf(observed, tier)) {
             const auto kind = base::viewAt(*child, "/kind");
@@ -213,22 +211,29 @@ std::optional<bool> runsWhatWrites(const ScalableApp& app, const Observed& obser
 
 // Recovers the region's role after a lost status, from the members' tags or the children. The
 // manifest decides only as a last resort, because it may be older than a failover.
-void recoverRegion(const ScalableApp& app, const Observed& observed, api::Remembered& out) {
-    if (!api::hasRegions(app.geo) || out.region.term) {
+void recoverRegion(const ScalableApp& app, const Observed& observed, api::AppStatus& out) {
+    if (!api::hasRegions(app.geo) || out.geo->term) {
         return;
     }
-    auto region =
-        api::parseRemembered({{kTier, regionSummaryOf(app, regionTags(app, observed))}}).region;
+    const auto& stored = *out.geo;
+    auto region = regionSummaryOf(app, regionTags(app, observed));
     if (!region.writable && hasLostStatus(app, observed)) {
-        region.writable = runsWhatWrites(app, observed);
+        region.writable = childrenShowWritable(app, observed);
     }
-    // Keep the stored summary, because the next status is compared with it.
-    region.summary = std::move(out.region.summary);
-    out.region = std::move(region);
+    // Only this region's own role is recovered. The view of both regions stays as it is stored.
+    region.primary = stored.primary;
+    region.peerWrites = stored.peerWrites;
+    region.behindBytes = stored.behindBytes;
+    region.lastCaughtUp = stored.lastCaughtUp;
+    region.clusters = stored.clusters;
+    region.isRecovered =
+        stored.isRecovered || fieldsForOtherTiers(region) != fieldsForOtherTiers(stored);
+    out.geo = std::move(region);
 }
 
-std::map<std::string, double> numberAt(const Json& status, const char* pointer) {
-    const auto value = base::intAt(status, pointer);
+template <auto Field>
+std::map<std::string, double> regionMetric(const api::AppStatus& status) {
+    const auto& value = *status.geo.*Field;
     return value ? std::map<std::string, double>{{"", static_cast<double>(*value)}}
                  : std::map<std::string, double>{};
 }
@@ -236,23 +241,23 @@ std::map<std::string, double> numberAt(const Json& status, const char* pointer) 
 }  // namespace
 
 Tier regionsTier() {
-    return {.name = kTier,
-            .condition = kRegionsCondition,
-            .field = "geo.regions",
-            .wanted = [](const ScalableApp& app) { return api::hasRegions(app.geo); },
-            .intents = [](const ScalableApp&, const Observed&) { return TierIntents{}; },
-            .state = state,
-            .recover = recoverRegion,
-            .polls = drainPolls,
-            .conditionMetrics = {{kRegionsCondition, "scalableapp_regions_in_sync",
-                                  "1 while the standby region keeps up with the primary region."}},
-            .statusMetrics =
-                {{"scalableapp_region_term", "The term of the primary region in force.", "",
-                  [](const Json& status) { return numberAt(status, "/geo/term"); }},
-                 {"scalableapp_region_behind_bytes",
-                  "WAL that the standby region lacked when both regions last answered.", "",
-                  [](const Json& status) { return numberAt(status, "/geo/behindBytes"); }}},
-            .remedies = remedies()};
+    return {
+        .name = kTier,
+        .condition = kRegionsCondition,
+        .field = "geo.regions",
+        .wanted = [](const ScalableApp& app) { return api::hasRegions(app.geo); },
+        .intents = [](const ScalableApp&, const Observed&) { return TierIntents{}; },
+        .state = state,
+        .recover = recoverRegion,
+        .polls = drainPolls,
+        .conditionMetrics = {{kRegionsCondition, "scalableapp_regions_in_sync",
+                              "1 while the standby region keeps up with the primary region."}},
+        .statusMetrics = {{"scalableapp_region_term", "The term of the primary region in force.",
+                           "", regionMetric<&api::GeoStatus::term>},
+                          {"scalableapp_region_behind_bytes",
+                           "WAL that the standby region lacked when both regions last answered.",
+                           "", regionMetric<&api::GeoStatus::behindBytes>}},
+        .remedies = remedies()};
 }
 
 }  // namespace plan

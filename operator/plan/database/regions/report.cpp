@@ -9,8 +9,6 @@
 namespace plan {
 namespace {
 
-using base::Json;
-
 constexpr size_t kLongestRegionName = 63;
 
 // Returns the leader's region tag. Without a leader, it returns any member's tag, which has the
@@ -24,20 +22,20 @@ std::optional<contract::RegionTag> regionTag(const DatabaseCluster& cluster) {
     return std::nullopt;
 }
 
-ptrdiff_t gravityOfState(const contract::RegionTag& tag) {
+ptrdiff_t severityOfState(const contract::RegionTag& tag) {
     constexpr std::array<std::string_view, 6> kStates{
         "", "Primary", "Following", "CannotFollow", "HandingOver", "Fenced"};
     return std::ranges::find(kStates, tag.state.value_or("")) - kStates.begin();
 }
 
-ptrdiff_t gravityOfReason(const contract::RegionTag& tag) {
+ptrdiff_t severityOfReason(const contract::RegionTag& tag) {
     constexpr std::array<std::string_view, 5> kMild{"", "CatchingUp", "Copying", "AwaitingHandover",
                                                     "PeerUnreachable"};
     return std::ranges::find(kMild, tag.reason) - kMild.begin();
 }
 
 void joinRole(const contract::RegionTag& tag, contract::RegionTag& out) {
-    if (gravityOfState(tag) > gravityOfState(out)) {
+    if (severityOfState(tag) > severityOfState(out)) {
         out.state = tag.state;
     }
     if (out.term && (tag.term != out.term || tag.writable != out.writable) &&
@@ -72,46 +70,48 @@ void joinCluster(int64_t number, const contract::RegionTag& tag, contract::Regio
     if (tag.peerWrites == true) {
         out.peerWrites = true;
     }
-    if (gravityOfReason(tag) > gravityOfReason(out)) {
+    if (severityOfReason(tag) > severityOfReason(out)) {
         out.reason = tag.reason;
         out.message = "cluster " + std::to_string(number) + ": " + tag.message.value_or("");
     }
 }
 
-void updateRegionLag(const contract::RegionTag& tag, Json& out) {
+// `out` is the status of the region or of one cluster.
+void updateRegionLag(const contract::RegionTag& tag, auto& out) {
     if (tag.behindBytes) {
-        out["behindBytes"] = std::max<int64_t>(*tag.behindBytes, 0);
+        out.behindBytes = tag.behindBytes;
     }
     if (tag.inSync) {
-        out.erase("lastCaughtUp");
-    } else if (const auto seconds = tag.lastCaughtUp) {
-        out["lastCaughtUp"] = base::formatTime(base::WallTime(
-            std::chrono::seconds(std::clamp<int64_t>(*seconds, 0, INT32_MAX * int64_t{2}))));
+        out.lastCaughtUp.reset();
+    } else if (tag.lastCaughtUp) {
+        out.lastCaughtUp = reportedTime(*tag.lastCaughtUp);
     }
 }
 
-Json regionClusters(const RegionTags& tags, const Json& before) {
-    std::map<int64_t, Json> known;
-    for (const auto& item : base::arrayAt(before, "/clusters")) {
-        known[base::intAt(item, "/number").value_or(0)] = item;
-    }
-    Json out = Json::array();
+std::vector<api::GeoClusterStatus> regionClusters(
+    const RegionTags& tags, const std::vector<api::GeoClusterStatus>& before) {
+    std::vector<api::GeoClusterStatus> out;
     for (const auto& [number, tag] : tags) {
-        Json item = known[number];
-        item["number"] = number;
-        item["inSync"] = tag && tag->inSync;
-        item.erase("state");
+        const auto known = std::ranges::find(before, number, &api::GeoClusterStatus::number);
+        auto& item =
+            out.emplace_back(known == before.end() ? api::GeoClusterStatus{number} : *known);
+        item.inSync = tag && tag->inSync;
+        item.state.reset();
         if (tag) {
-            item["state"] = lineOf(tag->state.value_or(""), kLongestRegionName);
-            item["hasData"] = !tag->noData;
+            item.state = api::parseWord<api::RegionState>(tag->state.value_or(""));
+            item.hasData = !tag->noData;
             updateRegionLag(*tag, item);
         }
-        out.push_back(std::move(item));
     }
     return out;
 }
 
 }  // namespace
+
+base::WallTime reportedTime(int64_t seconds) {
+    return base::WallTime(
+        std::chrono::seconds(std::clamp<int64_t>(seconds, 0, INT32_MAX * int64_t{2})));
+}
 
 RegionTags regionTags(const api::ScalableApp& app, const Observed& observed) {
     RegionTags out;
@@ -137,66 +137,43 @@ std::optional<contract::RegionTag> joinedRegionTag(const api::ScalableApp& app,
         joinCluster(further->first, tag, out);
         // A migration has arrived once every cluster has it. A cluster that is added later does not
         // undo that.
-        if (out.release && out.release != tag.release &&
-            out.release != app.remembered.region.migrated) {
+        if (out.release && out.release != tag.release && out.release != app.status.geo->migrated) {
             out.release = "";
         }
     }
     return out;
 }
 
-Json regionSummaryOf(const api::ScalableApp& app, const RegionTags& tags) {
+api::GeoStatus regionSummaryOf(const api::ScalableApp& app, const RegionTags& tags) {
     const auto tag = joinedRegionTag(app, tags).value_or(contract::RegionTag{});
-    Json out = app.remembered.region.summary;
-    if (const auto& writable = app.remembered.region.writable) {
-        out["writable"] = *writable;  // the value may have been recovered after a lost status
-    }
-    auto text = [&](const char* field, const std::optional<std::string>& value) {
-        if (value) {
-            out[field] = lineOf(*value, kLongestRegionName);
-        }
+    auto out = *app.status.geo;
+    // The values are bounded here, because they are compared with the stored ones.
+    const auto text = [](std::string& field, const std::optional<std::string>& value) {
+        field = value ? lineOf(*value, kLongestRegionName) : field;
     };
-    auto count = [&](const char* field, std::optional<int64_t> value) {
-        if (value) {
-            out[field] = std::max<int64_t>(*value, 0);
-        }
+    const auto count = [](auto& field, std::optional<int64_t> value) {
+        field = value ? std::max<int64_t>(*value, 0) : field;
     };
-    text("state", tag.state);
-    text("primary", tag.primary);
-    text("migrated", tag.release);
-    text("peerPurge", tag.peerPurge);
-    text("peerReleases", tag.peerReleases);
-    count("term", tag.term);
-    count("forcedTerm", tag.forced);
-    count("takeoverTerm", tag.takeover);
+    out.state = tag.state ? api::parseWord<api::RegionState>(*tag.state) : out.state;
+    text(out.primary, tag.primary);
+    text(out.migrated, tag.release);
+    text(out.peerPurge, tag.peerPurge);
+    text(out.peerReleases, tag.peerReleases);
+    count(out.term, tag.term);
+    count(out.forcedTerm, tag.forced);
+    count(out.takeoverTerm, tag.takeover);
+    out.writable = tag.writable ? tag.writable : out.writable;
+    out.peerWrites = tag.peerWrites ? tag.peerWrites : out.peerWrites;
     // The members' tag `flushed` restores this field after a lost status. If the tag is missing,
     // there was no Redis to flush, and the term of the takeover counts.
-    if (const auto flushed = tag.flushed ? tag.flushed : tag.takeover;
-        flushed > base::intAt(out, "/flushedTerm").value_or(0)) {
-        count("flushedTerm", flushed);
-    }
-    if (out.value("term", 0) != app.remembered.region.term) {
-        out.erase("clusters");
-        out.erase("behindBytes");
-        out.erase("lastCaughtUp");
+    out.flushedTerm = std::max(out.flushedTerm, tag.flushed.value_or(tag.takeover.value_or(0)));
+    if (out.term.value_or(0) != app.status.geo->term) {
+        out.clusters.clear();
+        out.behindBytes.reset();
+        out.lastCaughtUp.reset();
     }
     updateRegionLag(tag, out);
-    for (const auto& [field, value] :
-         {std::pair{"writable", tag.writable}, {"peerWrites", tag.peerWrites}}) {
-        if (value) {
-            out[field] = *value;
-        }
-    }
-    for (const char* field : {"migrated", "peerPurge", "peerReleases"}) {
-        if (out.value(field, "").empty()) {
-            out.erase(field);
-        }
-    }
-    auto clusters = regionClusters(tags, out);
-    out.erase("clusters");
-    if (clusters.size() > 1) {
-        out["clusters"] = std::move(clusters);
-    }
+    out.clusters = regionClusters(tags.size() > 1 ? tags : RegionTags(), out.clusters);
     return out;
 }
 

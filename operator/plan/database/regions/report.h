@@ -16,6 +16,9 @@ namespace plan {
 // one.
 using RegionTags = std::map<int64_t, std::optional<contract::RegionTag>>;
 
+// Returns the time of a tag's Unix seconds, limited to a range that can be written as text.
+base::WallTime reportedTime(int64_t seconds);
+
 RegionTags regionTags(const api::ScalableApp& app, const Observed& observed);
 
 // Returns one tag for all clusters together, or nothing while cluster 0 does not report.
@@ -24,6 +27,6 @@ std::optional<contract::RegionTag> joinedRegionTag(const api::ScalableApp& app,
 
 // Returns `status.geo`. Fields that the tags lack keep their previous value, because a new leader
 // does not know what the last one saw.
-base::Json regionSummaryOf(const api::ScalableApp& app, const RegionTags& tags);
+api::GeoStatus regionSummaryOf(const api::ScalableApp& app, const RegionTags& tags);
 
 }  // namespace plan

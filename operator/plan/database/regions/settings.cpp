@@ -1,8 +1,8 @@
 #include "plan/database/regions/settings.h"
 
 #include <algorithm>
-#include <cstdlib>
 
+#include "base/decimal.h"
 #include "plan/cache/lists.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/names.h"
@@ -70,7 +70,7 @@ contract::Sibling linkOf(const ScalableApp& app, const api::Region& peer, int64_
             cluster == 0 ? peer.database : peer.clusters[static_cast<size_t>(cluster - 1)];
         const size_t colon = address.rfind(':');
         out.host = address.substr(0, colon);
-        out.port = std::strtoll(address.substr(colon + 1).c_str(), nullptr, 10);
+        out.port = base::leadingNumber(address.substr(colon + 1)).value_or(0);
     } else if (before.cluster == cluster) {
         out = {.host = before.host.value_or(""), .port = before.port.value_or(0)};
     } else if (before.siblings && before.siblings->contains(cluster)) {
@@ -167,7 +167,7 @@ void addRegionSettings(const SettingsInput& given, DynamicSettings& out) {
                                                  : regionSettings(app, *given.observed);
         addLinks(given, regions);
         if (given.observed != nullptr && app.cache) {
-            const auto& known = app.remembered.region;
+            const auto& known = *app.status.geo;
             regions.flushed =
                 std::max(given.before.regions.value_or(contract::Regions{}).flushed,
                          known.term ? std::optional(known.flushedTerm) : std::nullopt);
@@ -209,7 +209,7 @@ contract::Regions regionSettings(const ScalableApp& app, const Observed& observe
 }
 
 std::optional<base::WallTime> drainDeadline(const ScalableApp& app) {
-    const auto& since = app.remembered.region.drainingSince;
+    const auto& since = app.status.geo->drainingSince;
     return since ? std::optional(*since + kLongestDrain) : std::nullopt;
 }
 
@@ -254,13 +254,12 @@ std::vector<PodRequest> drainPolls(const ScalableApp& app, const Observed& obser
     // by.
     for (const auto& worker : app.workers) {
         if (!worker.redisLists.empty()) {
-            const auto polls = listPolls(app, observed,
-                                         {.id = drainPollOf(worker),
-                                          .path = "",
-                                          .every = kDrainPollEvery,
-                                          .digest = emptyListsDigest},
-                                         worker.redisLists);
-            out.insert(out.end(), polls.begin(), polls.end());
+            out.append_range(listPolls(app, observed,
+                                       {.id = drainPollOf(worker),
+                                        .path = "",
+                                        .every = kDrainPollEvery,
+                                        .digest = emptyListsDigest},
+                                       worker.redisLists));
         }
     }
     return out;

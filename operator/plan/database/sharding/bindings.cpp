@@ -32,7 +32,7 @@ void addDirectUrls(const ScalableApp& app, std::optional<int64_t> shard, bool wi
     };
     set(variableOf("direct", "USERNAME")).secretKeyRef = {databaseBindingName(app), "username"};
     set(variableOf("direct", "PASSWORD")).secretKeyRef = {databaseBindingName(app), "password"};
-    for (const auto& one : app.remembered.sharding.map) {
+    for (const auto& one : app.status.sharding->shards) {
         auto url = [&] {
             return urlOf(app, databaseWriteName(app, one.cluster.value_or(0)),
                          one.inApp ? "app" : one.name, isShard(one.name) ? "" : one.name);
@@ -48,7 +48,7 @@ void addDirectUrls(const ScalableApp& app, std::optional<int64_t> shard, bool wi
 }
 
 bool shardsAreBound(const ScalableApp& app) {
-    return app.remembered.sharding.bound.value_or(app.remembered.cluster(0).database.timeline == 0);
+    return app.status.sharding->bound.value_or(app.status.database->timeline == 0);
 }
 
 bool isRouted(const ScalableApp& app, const std::string& database) {
@@ -57,29 +57,28 @@ bool isRouted(const ScalableApp& app, const std::string& database) {
     }
     const auto& declared = app.database->objects.databases;
     const auto spec = std::ranges::find(declared, database, &api::FurtherDatabase::name);
-    const auto& map = app.remembered.sharding.map;
-    const auto* known = findShard(map, database);
+    const auto* known = findShard(app.status.sharding->shards, database);
     if (known == nullptr) {
-        return std::ranges::count(app.remembered.sharding.routed, database) > 0;
+        return std::ranges::contains(app.status.sharding->routed, database);
     }
     return spec != declared.end() && (spec->cluster || known->cluster != 0);
 }
 
-void recoverShardBindings(const ScalableApp& app, const Observed& observed, api::Remembered& out) {
+void recoverShardBindings(const ScalableApp& app, const Observed& observed, api::AppStatus& out) {
     if (!app.database || !app.database->sharding) {
         return;
     }
     if (hasLostStatus(app, observed)) {
-        out.sharding.bound = !boundValue(observed, "DATABASE_SHARD_URL").empty();
+        out.sharding.edit().bound = !boundValue(observed, "DATABASE_SHARD_URL").empty();
     }
-    if (!out.sharding.map.empty()) {
+    if (!out.sharding->shards.empty()) {
         return;
     }
     for (const auto& database : app.database->objects.databases) {
         const auto& name = database.name;
         if (boundValue(observed, variableOf(name, "URL")) ==
             urlOf(app, poolerName(app), name, name)) {
-            out.sharding.routed.push_back(name);
+            out.sharding.edit().routed.push_back(name);
         }
     }
 }

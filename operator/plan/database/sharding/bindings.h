@@ -35,7 +35,7 @@ bool isRouted(const api::ScalableApp& app, const std::string& database);
 // Implements Tier::recover. After a lost status, the pods keep their shard variables until the
 // mover has reported.
 void recoverShardBindings(const api::ScalableApp& app, const Observed& observed,
-                          api::Remembered& out);
+                          api::AppStatus& out);
 
 std::vector<Binding> shardBindings(const api::ScalableApp& app);
 

@@ -6,13 +6,9 @@
 #include <set>
 
 #include "api/scalable_app.h"
-#include "base/json.h"
 #include "plan/database/cluster.h"
 
 namespace plan {
-
-// Returns the cluster's item in `status.sharding.clusters`, or null. The plugin uses this.
-const base::Json* clusterStatus(const base::Json& status, int64_t number);
 
 // Like clusterOf(), but a further cluster keeps `restore` only if it had data at the restored
 // moment.

@@ -1,9 +1,12 @@
 #include "plan/database/sharding/map.h"
 
-#include "plan/database/names.h"
-
 #include <algorithm>
+#include <format>
+#include <ranges>
 #include <tuple>
+
+#include "base/text.h"
+#include "plan/database/names.h"
 
 namespace plan {
 namespace {
@@ -58,10 +61,6 @@ std::string shardName(int64_t number) {
 
 bool isShard(const std::string& name) {
     return name.starts_with(kShardPrefix);
-}
-
-ShardMap shardMapOf(const base::Json& status) {
-    return api::parseRemembered(status).sharding.map;
 }
 
 const Shard* findShard(const ShardMap& map, const std::string& name) {
@@ -120,12 +119,9 @@ std::map<std::string, int64_t> targetsOf(const api::Database& database, const Sh
 
 std::string someNames(const std::vector<std::string>& names) {
     constexpr size_t kMost = 16;
-    std::string out;
-    for (size_t i = 0; i < std::min(names.size(), kMost); ++i) {
-        out += (i == 0 ? "" : ", ") + names[i];
-    }
-    return names.size() > kMost ? out + " and " + std::to_string(names.size() - kMost) + " more"
-                                : out;
+    const auto first = base::join(names | std::views::take(kMost), ", ");
+    return names.size() > kMost ? std::format("{} and {} more", first, names.size() - kMost)
+                                : first;
 }
 
 }  // namespace plan

@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "api/scalable_app.h"
-#include "base/json.h"
 
 namespace plan {
 
@@ -22,8 +21,6 @@ using ShardMap = std::vector<Shard>;
 std::string shardName(int64_t number);
 bool isShard(const std::string& name);
 
-// Reads the map from a status. The plugin uses this when it has no parsed application.
-ShardMap shardMapOf(const base::Json& status);
 const Shard* findShard(const ShardMap& map, const std::string& name);
 
 // Returns the target cluster of each shard. The result stays the same while the shards move there.

@@ -38,24 +38,6 @@ bool releaseHasFailedJob(const ScalableApp& app, const Observed& observed) {
     });
 }
 
-// Returns the work that blocks shard moves, or "". A due migration blocks them before it starts,
-// unless an upgrade is also due: the migration waits for the upgrade, which waits for the moves.
-std::string holdOf(const ScalableApp& app, const Observed& observed) {
-    const auto db = clusterOf(app);
-    const int64_t major = db.remembered.database.majorVersion;
-    const bool upgradeIsDue = major > 0 && db.spec.upgradeTo.value_or(major) != major;
-    if (!mayRollOut(app, observed) && !upgradeIsDue && !splitGoesFirst(app, observed)) {
-        const bool hasEnded =
-            releaseHasFailedJob(app, observed) && unfinishedMigration(observed) == nullptr;
-        return hasEnded ? kFailedMigrationHold : migrationName(app);
-    }
-    const auto busy = busyWith(db, observed, Work::Move);
-    if (!busy) {
-        return "";
-    }
-    return busy->work == Work::Migration ? "an earlier migration" : busy->what;
-}
-
 // Whether a pod is still bound to one of `database.databases` without the pooler.
 bool hasDirectClients(const std::string& database, const Observed& observed) {
     const auto url = variableOf(database, "URL");
@@ -71,7 +53,7 @@ bool hasDirectClients(const std::string& database, const Observed& observed) {
 // Returns the target cluster of each shard and database. There are no targets while the map is
 // unknown, because the placement with the fewest moves depends on where the shards are.
 std::map<std::string, int64_t> targetsFor(const ScalableApp& app, const Observed& observed) {
-    const auto& map = app.remembered.sharding.map;
+    const auto& map = app.status.sharding->shards;
     std::map<std::string, int64_t> out;
     if (map.empty()) {
         return out;
@@ -147,6 +129,25 @@ bool splitGoesFirst(const ScalableApp& app, const Observed& observed) {
            (isSplitting(app) && releaseHasFailedJob(app, observed));
 }
 
+// A due migration blocks the moves before it starts, unless an upgrade is also due: the migration
+// waits for the upgrade, which waits for the moves.
+MoverHold moverHold(const ScalableApp& app, const Observed& observed) {
+    const auto db = clusterOf(app);
+    const int64_t major = db.status()->majorVersion;
+    const bool upgradeIsDue = major > 0 && db.spec.upgradeTo.value_or(major) != major;
+    if (!mayRollOut(app, observed) && !upgradeIsDue && !splitGoesFirst(app, observed)) {
+        const bool hasEnded =
+            releaseHasFailedJob(app, observed) && unfinishedMigration(observed) == nullptr;
+        return {hasEnded ? kFailedMigrationHold : migrationName(app)};
+    }
+    const auto busy = busyWith(db, observed, Work::Move);
+    if (!busy) {
+        return {};
+    }
+    const bool isOperation = busy->work != Work::Migration;
+    return {isOperation ? busy->what : "an earlier migration", isOperation};
+}
+
 contract::Sharding moverSettings(const ScalableApp& app, const Observed& observed) {
     const auto& database = *app.database;
     contract::Sharding out{.logicalShards = database.sharding->logicalShards,
@@ -157,7 +158,7 @@ contract::Sharding moverSettings(const ScalableApp& app, const Observed& observe
                            // go on for hours while the handover waits.
                            .paused = database.sharding->paused || isDraining(app) ||
                                      !whatElseHoldsMoves(app, observed).empty(),
-                           .hold = holdOf(app, observed),
+                           .hold = moverHold(app, observed).what,
                            .backups = database.backup.has_value(),
                            .connections = connectionsPerPooler(database)};
     if (hasShardsInTwoRegions(app)) {
@@ -172,17 +173,17 @@ contract::Sharding moverSettings(const ScalableApp& app, const Observed& observe
         const auto cluster = clusterOf(app, number);
         out.hosts[number] = {.write = hostOf(app, cluster.writeName()),
                              .read = hostOf(app, cluster.readName())};
-        if (!cluster.remembered.ready) {
+        if (!app.status.sharding->cluster(number).ready) {
             continue;
         }
         out.ready.push_back(number);
-        if (!database.backup || cluster.remembered.backup.exists) {
+        if (!database.backup || cluster.backupStatus()->last) {
             out.accepting.push_back(number);
         }
     }
     out.id = intentHash(contract::toJson(out));
     // The pool sizes are not part of the ID, because they change with every move.
-    if (const auto& map = app.remembered.sharding.map; !map.empty()) {
+    if (const auto& map = app.status.sharding->shards; !map.empty()) {
         const auto pools = shardPools(database, map);
         out.pools = pools.byCluster;
         out.appPool = pools.app;

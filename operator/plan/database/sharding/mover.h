@@ -13,6 +13,14 @@ namespace plan {
 
 DatabaseFeature shardingFeature();
 
+// The work during which no shard moves.
+struct MoverHold {
+    std::string what = {};     // empty if nothing blocks the moves
+    bool isOperation = false;  // false for a migration
+};
+
+MoverHold moverHold(const api::ScalableApp& app, const Observed& observed);
+
 // Returns the mover's settings. Its tag repeats `id` once it acts on them, and `hold` once no shard
 // is moving.
 contract::Sharding moverSettings(const api::ScalableApp& app, const Observed& observed);

@@ -4,6 +4,7 @@
 #include <format>
 #include <ranges>
 
+#include "base/text.h"
 #include "plan/database/bundle.h"
 #include "plan/database/sharding/map.h"
 #include "plan/pooler/binding.h"
@@ -103,15 +104,14 @@ std::optional<Cause> crowdedCluster(const api::Database& database, const ShardMa
 }
 
 std::string poolsText(const ShardPools& pools) {
-    std::map<int64_t, std::string> clustersBySize;
+    std::map<int64_t, std::vector<std::string>> clustersBySize;
     for (const auto& [cluster, size] : pools.byCluster) {
-        auto& clusters = clustersBySize[size];
-        clusters += std::format("{}{}", clusters.empty() ? "" : ", ", cluster);
+        clustersBySize[size].push_back(std::to_string(cluster));
     }
     auto out = std::format("each pooler has {} connections for `app`", pools.app);
     for (const auto& [size, clusters] : clustersBySize) {
         out += std::format(", and {} for each shard on cluster{} {}", size,
-                           clusters.contains(',') ? "s" : "", clusters);
+                           clusters.size() > 1 ? "s" : "", base::join(clusters, ", "));
     }
     return out;
 }

@@ -1,11 +1,11 @@
 #include "plan/database/sharding/progress.h"
 
 #include <algorithm>
+#include <format>
 
 #include "api/condition.h"
 #include "plan/common/region.h"
 #include "plan/database/bundle.h"
-#include "plan/database/busy.h"
 #include "plan/database/observed.h"
 #include "plan/database/sharding/bindings.h"
 #include "plan/database/sharding/mover.h"
@@ -15,15 +15,12 @@ namespace plan {
 namespace {
 
 using api::ScalableApp;
-using base::Json;
-using std::to_string;
 
 // In the mover's tag, this cluster number marks a shard that is still in the database `app`.
 constexpr int64_t kInApp = -1;
 constexpr size_t kLongestItem = 63;
 constexpr size_t kLongestMessage = 400;
 constexpr size_t kMostDatabases = 64;
-constexpr size_t kMostKept = 8;
 
 std::optional<int64_t> countIn(const std::map<std::string, int64_t>& counts,
                                const std::string& name) {
@@ -48,7 +45,7 @@ ShardMap mapIn(const ScalableApp& app, const contract::ShardsTag& tag,
                        .inApp = place == kInApp,
                        .moves = std::max<int64_t>(epoch, 1) - 1});
     }
-    const auto& before = app.remembered.sharding.map;
+    const auto& before = app.status.sharding->shards;
     const size_t most = out.size() + kMostDatabases;
     for (const auto& [name, cluster] : tag.databases) {
         if ((routed || findShard(before, name) != nullptr || isRouted(app, name)) &&
@@ -63,76 +60,53 @@ ShardMap mapIn(const ScalableApp& app, const contract::ShardsTag& tag,
     return out;
 }
 
-Json statusOf(const Shard& shard, std::optional<int64_t> target) {
-    Json out{{"name", shard.name}};
-    for (const auto& [field, value] :
-         {std::pair{"cluster", shard.cluster}, std::pair{"target", target},
-          std::pair{"sizeMiB", shard.sizeMiB},
-          std::pair{"transactionsPerSecond", shard.transactionsPerSecond}}) {
-        if (value) {
-            out[field] = *value;
-        }
-    }
-    if (shard.inApp) {
-        out["inApp"] = true;
-    }
-    if (shard.moves > 0) {
-        out["moves"] = shard.moves;
-    }
-    return out;
-}
-
 void reportMoves(const ScalableApp& app, const contract::ShardsTag& tag, TierState& out) {
+    auto& status = out.summary.sharding.edit();
     const auto move = tag.move.value_or(contract::Move{});
     if (const auto to = validCluster(move.to)) {
-        out.summary["move"] = {{"name", lineOf(move.name, kLongestItem)},
-                               {"to", *to},
-                               {"step", lineOf(move.step, kLongestItem)}};
+        status.move = api::ShardMove{.name = lineOf(move.name, kLongestItem),
+                                     .to = *to,
+                                     .step = api::parseWord<api::MoveStep>(move.step)};
     }
-    const auto& before = app.remembered.sharding.lastMove;
+    status.lastMove = app.status.sharding->lastMove;
     const auto moved = tag.last.value_or(contract::LastMove{});
     if (const auto to = validCluster(moved.cluster)) {
-        const auto seconds = std::max<int64_t>(moved.seconds, 0);
-        const auto pause = std::max<int64_t>(moved.pauseMilliseconds, 0);
-        const Json last{{"name", lineOf(moved.name, kLongestItem)},
-                        {"to", *to},
-                        {"seconds", seconds},
-                        {"pauseMilliseconds", pause}};
-        out.summary["lastMove"] = last;
-        if (before != last) {
-            out.events.push_back({.reason = "ShardMoved",
-                                  .action = "Move",
-                                  .note = "sharding: " + lineOf(moved.name, kLongestItem) +
-                                          " moved to cluster " + to_string(*to) + " in " +
-                                          to_string(seconds) + " s, with a pause of " +
-                                          to_string(pause) + " ms"});
+        // The values are bounded here, because they are compared with the stored ones.
+        const api::FinishedMove last{
+            .name = lineOf(moved.name, kLongestItem),
+            .to = *to,
+            .seconds = std::max<int64_t>(moved.seconds, 0),
+            .pauseMilliseconds = std::max<int64_t>(moved.pauseMilliseconds, 0)};
+        if (status.lastMove != api::Part(last)) {
+            out.events.push_back(
+                {.reason = "ShardMoved",
+                 .action = "Move",
+                 .note =
+                     std::format("sharding: {} moved to cluster {} in {} s, with a pause of {} ms",
+                                 last.name, last.to, last.seconds, last.pauseMilliseconds)});
         }
-    } else if (!before.is_null()) {
-        out.summary["lastMove"] = before;
+        status.lastMove = last;
     }
     for (const auto& kept : tag.kept) {
-        if (out.summary["keptCopies"].size() < kMostKept) {
-            out.summary["keptCopies"].push_back(
-                {{"name", lineOf(kept.name, kLongestItem)},
-                 {"cluster", validCluster(kept.cluster).value_or(0)},
-                 {"why", lineOf(kept.why, kLongestMessage)}});
-        }
+        status.keptCopies.push_back({.name = lineOf(kept.name, kLongestItem),
+                                     .cluster = validCluster(kept.cluster).value_or(0),
+                                     .why = lineOf(kept.why, kLongestMessage)});
     }
 }
 
 void reportMoveAsOperation(const ScalableApp& app, const ShardMap& map, base::WallTime now,
                            TierState& out) {
-    const auto to = base::intAt(out.summary, "/move/to");
-    if (!to) {
+    const auto& move = out.summary.sharding->move;
+    if (!move) {
         return;
     }
-    const auto name = base::textAt(out.summary, "/move/name");
-    const auto* shard = findShard(map, name);
+    const auto* shard = findShard(map, move->name);
     reportObserved(app,
-                   {.kind = shard != nullptr && shard->inApp ? "Split" : "Move",
+                   {.kind = shard != nullptr && shard->inApp ? api::OperationKind::Split
+                                                             : api::OperationKind::Move,
                     .set = databaseName(app, shard == nullptr ? 0 : shard->cluster.value_or(0)),
-                    .step = base::textAt(out.summary, "/move/step"),
-                    .message = name + " moves to cluster " + to_string(*to)},
+                    .step = api::word(move->step),
+                    .message = std::format("{} moves to cluster {}", move->name, move->to)},
                    now, out);
 }
 
@@ -158,8 +132,7 @@ ExtraCondition whileWaiting(const ScalableApp& app, const MoverReport& report,
     }
     const auto& next = *pending.front();
     const auto target = countIn(report.settings.target, next.name);
-    const auto& accepting = report.settings.accepting;
-    if (!target || std::ranges::find(accepting, *target) == accepting.end()) {
+    if (!target || !std::ranges::contains(report.settings.accepting, *target)) {
         return notPlaced("WaitingForCluster",
                          next.name + " moves when its cluster is ready" +
                              (app.database->backup ? " and has a backup; " : "; ") + left);
@@ -169,11 +142,11 @@ ExtraCondition whileWaiting(const ScalableApp& app, const MoverReport& report,
                                    : next.name + " moves when every pod uses the pooler for it");
 }
 
-ExtraCondition placed(const ScalableApp& app, const MoverReport& report, const Json& summary,
-                      std::vector<const Shard*> pending) {
+ExtraCondition placed(const ScalableApp& app, const MoverReport& report,
+                      const api::ShardingStatus& status, std::vector<const Shard*> pending) {
     const auto verb = [&](const char* name) {
-        return std::string("kubectl scalableapp shards ") + name + " " + app.name + " -n " +
-               app.namespace_;
+        return std::format("kubectl scalableapp shards {} {} -n {}", name, app.name,
+                           app.namespace_);
     };
     if (!report.reported) {
         auto out = notPlaced("MoverSilent", "the primary of cluster 0 has not reported the shards");
@@ -186,11 +159,10 @@ ExtraCondition placed(const ScalableApp& app, const MoverReport& report, const J
     const bool awaitsSplit = !report.tag.split && std::erase_if(pending, [](const Shard* one) {
                                                       return one->inApp;
                                                   }) > 0;
-    const auto left = to_string(pending.size()) + " to move";
-    if (summary.contains("move")) {
-        return notPlaced("Moving", base::textAt(summary, "/move/name") + " to cluster " +
-                                       to_string(*base::intAt(summary, "/move/to")) + ": " +
-                                       base::textAt(summary, "/move/step") + "; " + left);
+    const auto left = std::format("{} to move", pending.size());
+    if (const auto& move = status.move) {
+        return notPlaced("Moving", std::format("{} to cluster {}: {}; {}", move->name, move->to,
+                                               api::word(move->step), left));
     }
     if (!pending.empty()) {
         return whileWaiting(app, report, pending, left);
@@ -200,11 +172,11 @@ ExtraCondition placed(const ScalableApp& app, const MoverReport& report, const J
                          "every name leads to `app`; when all processes route by key: " +
                              verb("split") + " --yes");
     }
-    if (summary.contains("keptCopies")) {
+    if (!status.keptCopies.empty()) {
+        const auto& kept = status.keptCopies.front();
         return notPlaced("CopyKept",
-                         "the old copy of " + base::textAt(summary, "/keptCopies/0/name") +
-                             " is kept, because " + base::textAt(summary, "/keptCopies/0/why") +
-                             "; to drop it: " + verb("discard"));
+                         std::format("the old copy of {} is kept, because {}; to drop it: {}",
+                                     kept.name, kept.why, verb("discard")));
     }
     if (!report.current || report.tag.oldCopies) {
         return notPlaced("Moving", "waiting for the mover to confirm, and to drop old copies");
@@ -227,12 +199,10 @@ bool awaitsCheck(const MoverReport& report) {
 }  // namespace
 
 MoverReport moverReport(const ScalableApp& app, const Observed& observed) {
-    MoverReport out{.settings = moverSettings(app, observed), .map = app.remembered.sharding.map};
-    const auto db = clusterOf(app);
-    const auto busy = busyWith(db, observed, Work::Move);
-    out.heldForOperation = busy && busy->what == out.settings.hold;
+    MoverReport out{.settings = moverSettings(app, observed), .map = app.status.sharding->shards};
+    out.heldForOperation = moverHold(app, observed).isOperation;
     out.pausedFor = whatElseHoldsMoves(app, observed);
-    const auto tags = primaryTags(db, observed);
+    const auto tags = primaryTags(clusterOf(app), observed);
     if (!tags || !tags->shards) {
         return out;
     }
@@ -249,22 +219,20 @@ MoverReport moverReport(const ScalableApp& app, const Observed& observed) {
 
 void reportShards(const ScalableApp& app, const MoverReport& report, base::WallTime now,
                   TierState& out) {
-    const auto targets = targetsOf(*app.database, report.map);
+    auto targets = targetsOf(*app.database, report.map);
+    auto& status = out.summary.sharding.edit();
+    status.shards = report.map;
     std::vector<const Shard*> pending;
-    for (const auto& one : report.map) {
-        const auto target = targets.contains(one.name) ? targets.at(one.name) : 0;
-        const bool moves = one.needsMoveTo(target);
-        out.summary["shards"].push_back(
-            statusOf(one, moves ? std::optional(target) : std::nullopt));
-        if (moves) {
+    for (auto& one : status.shards) {
+        one.target.reset();
+        if (one.needsMoveTo(targets[one.name])) {
+            one.target = targets[one.name];
             pending.push_back(&one);
         }
     }
     reportMoves(app, report.tag, out);
     reportMoveAsOperation(app, report.map, now, out);
-    if (const auto lag = report.tag.sharedLagSeconds) {
-        out.summary["copiedTablesLagSeconds"] = std::max<int64_t>(*lag, 0);
-    }
+    status.copiedTablesLagSeconds = report.tag.sharedLagSeconds;
     for (const auto& finding : report.tag.findings) {
         out.warnings.push_back({.reason = lineOf(finding.reason, kLongestItem),
                                 .message = lineOf(finding.message, kLongestMessage)});
@@ -272,14 +240,10 @@ void reportShards(const ScalableApp& app, const MoverReport& report, base::WallT
     const bool holdsData = std::ranges::any_of(report.map, [](const Shard& one) {
         return one.cluster && (isShard(one.name) ? !one.inApp : one.cluster != 0);
     });
-    if (holdsData || out.summary.contains("move") || report.tag.split) {
-        out.summary["holdsData"] = true;
-    }
-    if (awaitsCheck(report)) {
-        out.summary["checking"] = true;
-    }
-    auto condition = placed(app, report, out.summary, std::move(pending));
-    const auto* before = api::findCondition(app.conditions, kPlacedCondition);
+    status.holdsData = holdsData || status.move || report.tag.split;
+    status.checking = awaitsCheck(report);
+    auto condition = placed(app, report, status, std::move(pending));
+    const auto* before = api::findCondition(app.status.conditions, kPlacedCondition);
     const bool wrong =
         (condition.reason == "MoveBlocked" && report.routed) || condition.reason == "CopyKept";
     if (wrong && (before == nullptr || before->reason != condition.reason)) {

@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "api/scalable_app.h"
-#include "base/json.h"
 #include "plan/database/contract.h"
 #include "plan/database/sharding/map.h"
 #include "plan/tier.h"

@@ -73,47 +73,48 @@ std::vector<PodRequest> polls(const ScalableApp& app, const Observed& observed) 
 }
 
 std::optional<Hop> shardingHop(const HopEvidence& seen) {
-    if (base::at(seen.app, "/status/sharding") == nullptr) {
+    if (!seen.status.sharding) {
         return std::nullopt;
     }
-    const auto* ready = api::findCondition(seen.conditions, kShardsCondition);
+    const auto* ready = api::findCondition(seen.status.conditions, kShardsCondition);
     return Hop{.name = "shards",
-               .detail = base::textAt(seen.app, "/status/sharding/summary"),
+               .detail = seen.status.sharding->summary,
                .works = ready != nullptr && ready->status == api::kTrue};
 }
 
-Series byShard(const Json& status, const char* field, double factor = 1) {
+template <auto Field, int64_t Factor = 1>
+Series byShard(const api::AppStatus& status) {
     Series out;
-    for (const auto& item : base::arrayAt(status, "/sharding/shards")) {
-        if (const auto value = base::intAt(item, field)) {
-            out[base::textAt(item, "/name")] = static_cast<double>(*value) * factor;
+    for (const auto& shard : status.sharding->shards) {
+        if (const auto& value = shard.*Field) {
+            out[shard.name] = static_cast<double>(*value) * Factor;
         }
     }
     return out;
 }
 
-Series lastPause(const Json& status) {
-    const auto pause = base::intAt(status, "/sharding/lastMove/pauseMilliseconds");
-    return pause ? Series{{"", static_cast<double>(*pause) / 1000}} : Series{};
+Series lastPause(const api::AppStatus& status) {
+    const auto& move = status.sharding->lastMove;
+    return move ? Series{{"", static_cast<double>(move->pauseMilliseconds) / 1000}} : Series{};
 }
 
 std::vector<StatusMetric> statusMetrics() {
     return {{"scalableapp_shard_cluster", "The number of the cluster that has the shard.", "shard",
-             [](const Json& status) { return byShard(status, "/cluster"); }},
+             byShard<&Shard::cluster>},
             {"scalableapp_shard_target_cluster",
              "The cluster that the shard has to move to; absent if it stays.", "shard",
-             [](const Json& status) { return byShard(status, "/target"); }},
+             byShard<&Shard::target>},
             {"scalableapp_shard_size_bytes", "The size of the shard, within 5 percent.", "shard",
-             [](const Json& status) { return byShard(status, "/sizeMiB", 0x1p20); }},
+             byShard<&Shard::sizeMiB, 1 << 20>},
             {"scalableapp_shard_transactions_per_second",
              "Transactions of the shard on its primary, within 25 percent.", "shard",
-             [](const Json& status) { return byShard(status, "/transactionsPerSecond"); }},
+             byShard<&Shard::transactionsPerSecond>},
             {"scalableapp_shard_last_pause_seconds",
              "How long the last move paused the clients of its shard.", "", lastPause}};
 }
 
-std::vector<TierRow> shardingRows(const base::Json& app) {
-    return rowsOfSets(app, kShardingTier, [](const std::string& id) -> TierRow {
+std::vector<TierRow> shardingRows(const base::Json&, const api::AppStatus& status) {
+    return rowsOfSets(status, kShardingTier, [](const std::string& id) -> TierRow {
         const auto number = id.empty() ? id : id.substr(1);
         return {.title = "Cluster " + number,
                 .engine = "PostgreSQL",

@@ -1,6 +1,7 @@
 #include "plan/database/sharding/state.h"
 
 #include <algorithm>
+#include <format>
 
 #include "api/condition.h"
 #include "plan/backup/repository.h"
@@ -12,7 +13,6 @@
 #include "plan/database/sharding/mover.h"
 #include "plan/database/sharding/pools.h"
 #include "plan/database/sharding/progress.h"
-#include "plan/database/sharding/type_changes.h"
 #include "plan/database/state.h"
 #include "plan/pooler/binding.h"
 
@@ -20,12 +20,10 @@ namespace plan {
 namespace {
 
 using api::ScalableApp;
-using base::Json;
-using std::to_string;
 using namespace std::chrono_literals;
 
 std::string clusterLabel(int64_t cluster) {
-    return "cluster " + to_string(cluster);
+    return std::format("cluster {}", cluster);
 }
 
 std::vector<std::string> namesOn(const ShardMap& map, int64_t cluster) {
@@ -58,8 +56,8 @@ void followTiming(const TierState& part, TierState& out) {
     out.hasOwnTimeout = out.hasOwnTimeout || part.hasOwnTimeout;
 }
 
-Json reportBackups(const Cluster& cluster, const Observed& observed, TierState& out) {
-    auto state = backupState(cluster, observed);
+api::BackupStatus reportBackups(const Cluster& cluster, const Observed& observed, TierState& out) {
+    const auto state = backupState(cluster, observed);
     join(kShardsBackedUp, cluster.number,
          {.type = "",
           .value = state.serving,
@@ -78,20 +76,18 @@ Json reportBackups(const Cluster& cluster, const Observed& observed, TierState& 
                one.reason == "ExpiryFailed";
     });
     followTiming(state, out);
-    return std::move(state.summary);
+    return *state.summary.backup;
 }
 
 void reportMembers(int64_t number, const TierState& state, TierState& out) {
-    out.sets.insert(out.sets.end(), state.sets.begin(), state.sets.end());
-    out.operations.insert(out.operations.end(), state.operations.begin(), state.operations.end());
-    out.events.insert(out.events.end(), state.events.begin(), state.events.end());
-    out.warnings.insert(out.warnings.end(), state.warnings.begin(), state.warnings.end());
+    out.sets.append_range(state.sets);
+    out.operations.append_range(state.operations);
+    out.events.append_range(state.events);
+    out.warnings.append_range(state.warnings);
     for (const auto& condition : state.conditions) {
         join(kShardsReplicated, number, condition, out);
     }
-    // A missing backup is left out, because the database tier already reports it.
-    if (out.singlePoints.empty() && !state.singlePoints.empty() &&
-        state.singlePoints.front().what != "no backup") {
+    if (out.singlePoints.empty() && !state.singlePoints.empty()) {
         const auto& point = state.singlePoints.front();
         out.singlePoints.push_back(
             {kShardingTier, clusterLabel(number) + ": " + point.what, point.why});
@@ -112,11 +108,10 @@ void reportMembers(int64_t number, const TierState& state, TierState& out) {
 bool isEmpty(const Cluster& db, const TierState& state, const MoverReport& report,
              const Observed& observed) {
     const int64_t number = db.number;
-    const auto& empty = report.tag.empty;
     return report.current && namesOn(report.map, number).empty() &&
            !(report.tag.move && report.tag.move->to == number) &&
-           (std::ranges::find(empty, number) != empty.end() ||
-            (!state.summary.contains("timeline") &&
+           (std::ranges::contains(report.tag.empty, number) ||
+            (state.summary.database->timeline == 0 &&
              !anyPredates(observeSet(databaseSet(db), observed).claims, db.app)));
 }
 
@@ -124,42 +119,34 @@ bool isEmpty(const Cluster& db, const TierState& state, const MoverReport& repor
 std::vector<std::string> reportClusters(const ScalableApp& app, const Observed& observed,
                                         const MoverReport& report, TierState& out) {
     std::vector<std::string> unavailable;
+    auto& status = out.summary.sharding.edit();
+    const auto pools = shardPools(*app.database, report.map);
+    status.appPoolSize = pools.app;
     auto numbers = furtherClusters(app, observed);
     numbers.insert(0);
     for (const int64_t number : numbers) {
         const auto cluster = plannedCluster(app, number, observed);
         const auto state = databaseState(cluster, observed);
-        Json item{{"number", number},
-                  {"name", cluster.name()},
-                  {"ready", state.serving && state.settled}};
+        api::ClusterStatus item{
+            .number = number, .name = cluster.name(), .ready = state.serving && state.settled};
+        if (pools.byCluster.contains(number)) {
+            item.poolSize = pools.byCluster.at(number);
+        }
         if (!state.serving) {
-            std::ranges::copy(namesOn(report.map, number), std::back_inserter(unavailable));
+            unavailable.append_range(namesOn(report.map, number));
         }
         if (number != 0) {
             reportMembers(number, state, out);
-            item["database"] = state.summary;
+            item.database = state.summary.database;
         }
         if (number != 0 && takesBackups(app)) {
-            item["backup"] = reportBackups(cluster, observed, out);
+            item.backup = reportBackups(cluster, observed, out);
         }
-        if (number >= app.database->sharding->clusters &&
-            isEmpty(cluster, state, report, observed)) {
-            item["empty"] = true;
-        }
-        out.summary["clusters"].push_back(std::move(item));
+        item.empty =
+            number >= app.database->sharding->clusters && isEmpty(cluster, state, report, observed);
+        status.clusters.push_back(std::move(item));
     }
     return unavailable;
-}
-
-void reportPools(const api::Database& database, const ShardMap& map, TierState& out) {
-    const auto pools = shardPools(database, map);
-    out.summary["appPoolSize"] = pools.app;
-    for (auto& cluster : out.summary["clusters"]) {
-        const auto found = pools.byCluster.find(base::intAt(cluster, "/number").value_or(0));
-        if (found != pools.byCluster.end()) {
-            cluster["poolSize"] = found->second;
-        }
-    }
 }
 
 void reportUnavailable(const std::vector<std::string>& names, TierState& out) {
@@ -174,7 +161,7 @@ void reportUnavailable(const std::vector<std::string>& names, TierState& out) {
 
 void warnOfBackups(const ScalableApp& app, TierState& out) {
     const auto now = std::ranges::find(out.conditions, kShardsBackedUp, &ExtraCondition::type);
-    const auto* before = api::findCondition(app.conditions, kShardsBackedUp);
+    const auto* before = api::findCondition(app.status.conditions, kShardsBackedUp);
     if (now != out.conditions.end() && !now->value && !now->unknown &&
         (before == nullptr || before->reason != now->reason)) {
         out.events.push_back(
@@ -188,34 +175,34 @@ void holdMigration(const ScalableApp& app, const MoverReport& report, TierState&
     const auto& hold = report.settings.hold;
     const bool held = !hold.empty() && report.routed && report.tag.held == hold;
     if (held) {
-        out.summary["heldFor"] = hold;
+        out.summary.sharding.edit().heldFor = hold;
     }
-    out.preparing = !held || app.remembered.sharding.heldFor != hold;
+    out.preparing = !held || app.status.sharding->heldFor != hold;
 }
 
 }  // namespace
 
 TierState shardingState(const ScalableApp& app, const Observed& observed) {
     const auto report = moverReport(app, observed);
-    const auto& sharding = *app.database->sharding;
+    const auto& before = *app.status.sharding;
     TierState out;
+    auto& status = out.summary.sharding.edit();
     auto unavailable = reportClusters(app, observed, report, out);
     reportShards(app, report, observed.now, out);
     warnOfBackups(app, out);
     holdMigration(app, report, out);
-    if (splitGoesFirst(app, observed)) {
-        out.summary["migrationWaits"] = true;
+    status.migrationWaits = splitGoesFirst(app, observed);
+    // The mover's count drops while a cluster is down, so only a rise counts as a change.
+    if (report.tag.typeChanges > before.typeChanges->count) {
+        status.typeChanges = api::TypeChanges{report.tag.typeChanges, observed.now};
+    } else if (before.typeChanges->count > 0) {
+        status.typeChanges = before.typeChanges;
     }
-    reportTypeChanges(app, report.tag.typeChanges, observed.now, out);
-    const auto shards = to_string(sharding.logicalShards) + " shards";
-    const auto clusters = out.summary["clusters"].size();
-    out.summary["summary"] =
-        shards + " on " + to_string(clusters) + (clusters == 1 ? " cluster" : " clusters");
-    out.summary["bound"] = shardsAreBound(app) || report.routed;
-    if (report.routed || app.remembered.sharding.named) {
-        out.summary["named"] = true;
-    }
-    out.serving = out.summary.contains("named");
+    status.summary = std::format("{} shards on {} cluster{}", app.database->sharding->logicalShards,
+                                 status.clusters.size(), status.clusters.size() == 1 ? "" : "s");
+    status.bound = shardsAreBound(app) || report.routed;
+    status.named = report.routed || before.named;
+    out.serving = status.named;
     for (const auto& one : report.map) {
         if (!one.cluster && out.serving) {
             unavailable.push_back(one.name);
@@ -227,21 +214,20 @@ TierState shardingState(const ScalableApp& app, const Observed& observed) {
         out.doing = "CreatingShards";
         out.progress = out.conditions.back().message;
     }
-    reportPools(*app.database, report.map, out);
     if (auto problem = crowdedCluster(*app.database, report.map); problem && out.doing.empty()) {
         out.cause = std::move(problem);
         out.doing = "CreatingShards";
     }
     out.settled = out.doing.empty();
     if (out.settled) {
-        out.progress = base::textAt(out.summary, "/summary");
+        out.progress = status.summary;
     }
-    if (!out.settled || !report.current || out.summary.contains("move")) {
+    if (!out.settled || !report.current || status.move) {
         sooner(out.pollEvery, 1s);
     }
     // Reconcile again after a change, because the mover's settings and the bindings come from the
     // stored status.
-    if (!base::sameJson(app.remembered.sharding.summary, out.summary)) {
+    if (!base::sameJson(api::toJson(before), api::toJson(status))) {
         sooner(out.requeueAfter, 1s);
     }
     return out;

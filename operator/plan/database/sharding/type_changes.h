@@ -5,14 +5,9 @@
 #include <vector>
 
 #include "api/scalable_app.h"
-#include "base/json.h"
 #include "plan/tier.h"
 
 namespace plan {
-
-// Records the mover's `count` of moves that changed type OIDs in the status.
-void reportTypeChanges(const api::ScalableApp& app, int64_t count, base::WallTime now,
-                       TierState& out);
 
 // Returns the patches that restart the Deployments. Unlike intents, patches also reach Deployments
 // that wait for a migration.

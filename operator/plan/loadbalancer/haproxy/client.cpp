@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <map>
 
-#include "base/lower_case.h"
+#include "base/text.h"
 #include "plan/common/edge_key.h"
 #include "plan/common/filled.h"
 #include "plan/common/forwarded_headers.h"
@@ -53,20 +53,15 @@ std::string trustedSchemeRules(int64_t proxies, bool tlsEndsInFront) {
 }
 
 std::string withoutClaimsRules() {
-    std::string names;
-    const auto add = [&](const char* name) { names.append(names.empty() ? "" : "|").append(name); };
-    std::ranges::for_each(kDecidedHeaders, add);
-    std::ranges::for_each(kClaimedHeaders, add);
+    auto names =
+        base::join(kOwnForwardedHeaders, "|") + "|" + base::join(kUntrustedForwardedHeaders, "|");
     std::ranges::replace(names, '-', '.');
     return filled(withoutComments(kLoadbalancerHaproxyClientClaimsCfg), {{"names", names}});
 }
 
 std::string methodCondition(const api::RateLimit& limit) {
-    std::string methods;
-    for (const auto& method : countedMethods(limit)) {
-        methods += " " + method;
-    }
-    return methods.empty() ? "" : " { method -i -m str" + methods + " }";
+    const auto methods = countedMethods(limit);
+    return methods.empty() ? "" : " { method -i -m str " + base::join(methods, " ") + " }";
 }
 
 // Returns the rules that count a path with a `.` or `..` segment against the lowest rate limit,

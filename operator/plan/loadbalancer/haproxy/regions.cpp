@@ -12,8 +12,7 @@ namespace plan {
 std::optional<Forwarding> forwardingOf(const api::ScalableApp& app) {
     const auto* peer = api::peerOf(app.geo);
     if (!app.geo || peer == nullptr ||
-        (writesHere(app) && !app.remembered.region.term &&
-         !app.remembered.region.writable.has_value())) {
+        (writesHere(app) && !app.status.geo->term && !app.status.geo->writable.has_value())) {
         return std::nullopt;
     }
     return Forwarding{
