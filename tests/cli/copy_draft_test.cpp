@@ -202,6 +202,20 @@ TEST(CopyDraft, GetsWhatIsAskedForButNeverTheKeysToTheSourcesData) {
     }
 }
 
+TEST(CopyDraft, DropsEachReferenceThatNoStepChooses) {
+    auto spec = Json::parse(R"({"database": {"tls": {"secretName": "tls", "required": true}},
+        "cdn": {"origins": [{"name": "old", "host": "old.example"}]},
+        "workers": [{"sidecars": [{"envFrom": [{"secretRef": {"name": "keys"}}]}]}]})");
+    auto expected = spec;
+    expected["database"]["tls"].erase("secretName");
+    expected["cdn"]["origins"][0].erase("host");
+    Draft copy;
+    cli::copying::dropOtherReferences(spec, "", copy);
+    EXPECT_EQ(spec, expected);
+    EXPECT_THAT(copy.leftOut, ElementsAre(HasSubstr("`database.tls.secretName`"),
+                                          HasSubstr("`cdn.origins[].host`")));
+}
+
 TEST(CopyDraft, RefusesASourceWhoseServersCannotBePlanned) {
     const auto refused = tryDraft(R"yaml(
   web: {image: "shop:1"}

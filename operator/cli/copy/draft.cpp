@@ -240,12 +240,15 @@ base::Status addCopySection(const Flags& flags, base::WallTime now, Json& spec) 
     return {};
 }
 
-// Removes each field below `value` that names a Secret, a host or an account, unless an earlier step
-// has chosen its value for the copy. A new field therefore never leads to the source.
+}  // namespace
+
 void dropOtherReferences(Json& value, const std::string& path, Draft& out) {
     static const std::regex kChosen(
-        R"(.*(secretKeyRef\.name|secretRef\.name|secret\.secretName|imagePullSecrets\[\]\.name|)"
-        R"(overrides\.serviceAccountName|http\.host)|loadBalancer\.(host|tlsSecretName)|)"
+        R"(((web|migration|loadBalancer|cdn|database|cache|queue|bucket|workers\[\]|jobs\[\])\.)?)"
+        R"(((initContainers\[\]|sidecars\[\]|pooler|backup)\.)?)"
+        R"((env\[\]\.valueFrom\.secretKeyRef\.name|envFrom\[\]\.secretRef\.name|)"
+        R"(volumes\[\]\.secret\.secretName|overrides\.serviceAccountName)|)"
+        R"(.*imagePullSecrets\[\]\.name|workers\[\]\.http\.host|loadBalancer\.(host|tlsSecretName)|)"
         R"((database\.restore|geo\.regions|bucket\.external).*)");
     if (value.is_array()) {
         for (auto& item : value) {
@@ -264,8 +267,6 @@ void dropOtherReferences(Json& value, const std::string& path, Draft& out) {
         }
     }
 }
-
-}  // namespace
 
 void Draft::leaveOut(const std::string& what) {
     addOnce(leftOut, what);

@@ -38,6 +38,10 @@ std::string namespaceOfCopy(const api::ScalableApp& source, const Flags& flags);
 // Returns the `database` section of a restore to --time, or an error if the source has no such backup.
 base::Result<base::Json> restoredDatabase(const Source& source, const Flags& flags);
 
+// Removes each field below `value` that names a Secret, a host or an account, unless another step of
+// draftOf() chooses its value for the copy. A new field therefore never leads to the source.
+void dropOtherReferences(base::Json& value, const std::string& path, Draft& out);
+
 base::Result<Draft> draftOf(const Source& source, const Flags& flags, base::WallTime now);
 
 }  // namespace cli::copying
