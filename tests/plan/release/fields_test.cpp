@@ -13,6 +13,7 @@
 #include "plan/release/candidate.h"
 #include "plan/release/release_record.h"
 #include "plan/release/serving.h"
+#include "plan/stateful/kept_template.h"
 #include "support/spec_fields.h"
 
 namespace release_fields_test {
@@ -119,6 +120,29 @@ TEST(ReleaseFields, AreWrittenOnlyIfTheyDifferFromTheirDefaults) {
     EXPECT_EQ(base::dumpJson(selection.write(app)),
               R"({"cache":{"failoverAfterSeconds":42,)"
               R"("overrides":{"tolerations":[{"tolerationSeconds":0}]}}})");
+}
+
+// A frozen field that joined the declared inputs would restart its servers during an upgrade.
+TEST(ReleaseFields, JoinTheTemplateInputsUnlessTheyAreFrozen) {
+    int tried = 0;
+    for (const auto& field : test::specFields(test::specSchema(CRDS))) {
+        const auto* declared = api::declaredField(field.path);
+        if (declared == nullptr || declared->traits.restarts == 0 ||
+            field.specs[0] == field.specs[1]) {
+            continue;
+        }
+        const std::array apps{appWith(field.specs[0]), appWith(field.specs[1])};
+        for (unsigned pods = 1; pods <= api::kLastPods; pods <<= 1U) {
+            std::array<Json, 2> inputs;
+            plan::addDeclaredInputs(apps[0], pods, inputs[0]);
+            plan::addDeclaredInputs(apps[1], pods, inputs[1]);
+            EXPECT_EQ(inputs[0] != inputs[1],
+                      (declared->traits.restarts & pods) != 0 && !declared->traits.frozen)
+                << field.path;
+        }
+        ++tried;
+    }
+    EXPECT_GT(tried, 50);
 }
 
 // The policy has to see each tier's overrides, and the hosts and the certificate of the entrance.
