@@ -51,7 +51,9 @@ const Field* declaredField(std::string_view path) {
 }
 
 void checkTraits(const std::deque<Field>& fields, Problem& problem) {
+    std::vector<Effect> parents;
     for (const auto& [path, traits, byDefault, isWritable] : fields) {
+        parents.resize(static_cast<size_t>(std::ranges::count(path, '.')));
         const auto require = [&](bool holds, const char* remedy) {
             if (!holds) {
                 problem.add("spec." + path, std::format("{} (api/traits.h)", remedy));
@@ -63,14 +65,21 @@ void checkTraits(const std::deque<Field>& fields, Problem& problem) {
         require(isWritable ||
                     (traits.effect < Effect::Count && (traits.restarts == 0 || traits.frozen)),
                 "pass the vector to `list`, so that the items can be written");
+        require(traits.effect < Effect::Held || parents.empty() ||
+                    traits.effect == parents.back() ||
+                    (parents.size() == 1 && parents.back() >= Effect::Release),
+                "a release consists of the spec's and the programs' own fields, so move it there");
+        parents.push_back(traits.effect);
     }
     const auto count =
         std::ranges::count_if(fields, [](const Field& field) { return field.traits.frozen; });
     if (count != kFrozenFields) {
-        problem.add("spec", std::format("{} fields are frozen instead of {}: a new member of a "
-                                        "frozen field needs traits of "
-                                        "its own, such as `kLikeParent` (api/traits.h)",
-                                        count, kFrozenFields));
+        problem.add(
+            "spec",
+            std::format(
+                "{} fields are frozen instead of {}: a new member of a "
+                "frozen field needs traits of its own, such as `kLikeParent` (api/traits.h)",
+                count, kFrozenFields));
     }
 }
 

@@ -251,7 +251,8 @@ std::string pageOf(const std::vector<std::pair<std::string, Json>>& kinds) {
 
 std::string statusPageOf(const std::vector<std::pair<std::string, Json>>& kinds) {
     std::string text =
-        "<!-- Made from operator/definitions: cmake --build build/dev --target definitions -->\n"
+        "<!-- Made from operator/api/status and chaos/model: cmake --build build/dev --target "
+        "definitions -->\n"
         "# Status fields\n"
         "Every field of `status`. Fields that do not apply are absent. [Status](status.md) "
         "explains the conditions and their reasons.\n";

@@ -10,7 +10,7 @@
 #include "plan/bucket/backup.h"
 #include "plan/bucket/pods.h"
 #include "plan/common/annotations.h"
-#include "plan/database/contract.h"
+#include "plan/database/bundle.h"
 
 namespace plan {
 namespace {

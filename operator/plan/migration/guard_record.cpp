@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "plan/common/annotations.h"
-#include "plan/database/contract.h"
+#include "plan/database/bundle.h"
 #include "plan/database/sharding/bindings.h"
 
 namespace plan {

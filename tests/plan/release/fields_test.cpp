@@ -99,9 +99,13 @@ TEST(ReleaseFields, AreRefusedWithoutADecision) {
     web[api::kRelease].list("items", {.most = 1}, "Items.", [&](api::Fields& item) {
         item.text("name", text, {1, 8}, "A name.");
     });
+    web[api::kRelease].object("health", "Probes.", [&](api::Fields& health) {
+        health[api::kTested].text("path", text, {1, 8}, "A path.");
+    });
     api::checkTraits(walk.listed, problem);
     for (const char* expected : {"web.color: declare its effects", "web.secretName: declare what",
-                                 "web.items[].name: pass the vector", "0 fields are frozen"}) {
+                                 "web.items[].name: pass the vector", "0 fields are frozen",
+                                 "web.health.path: a release consists of"}) {
         EXPECT_THAT(problem.text(), testing::HasSubstr(expected));
     }
 }
