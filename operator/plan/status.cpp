@@ -412,8 +412,11 @@ void sortConditions(api::Conditions& conditions) {
 }
 
 void addWarning(api::AppStatus& status, const std::string& tier, const Warning& warning) {
-    status.warnings.push_back(
-        {.tier = tier, .reason = warning.reason, .message = warning.message, .pod = warning.pod});
+    status.warnings.push_back({.tier = tier,
+                               .reason = warning.reason,
+                               .message = warning.message,
+                               .pod = warning.pod,
+                               .key = warning.key});
 }
 
 void addTier(api::AppStatus& status, const TierReport& report) {

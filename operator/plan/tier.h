@@ -53,6 +53,7 @@ struct Warning {
     std::string reason;   // in CamelCase
     std::string message;  // includes the remedy
     std::string pod = {};
+    std::string key = {};  // tells apart warnings with the same reason
 };
 
 // The image that a tier runs instead of a default image that cannot use its data.

@@ -8,6 +8,8 @@ void WarningStatus::declare(StatusFields& f) {
     f.text("reason", reason, {63}, "Machine-readable reason, in one word.");
     f.text("message", message, {1024}, "The problem and its remedy.");
     f.text("pod", pod, {253}, "With `PrimarySteppedDown`: the former primary.");
+    f.text("key", key, {253},
+           "The PVC, the Redis set or the queue that is almost full; `*` for all queues together.");
 }
 
 void Endpoint::declare(StatusFields& f) {

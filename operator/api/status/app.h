@@ -24,6 +24,7 @@ struct WarningStatus {
     std::string reason = {};
     std::string message = {};
     std::string pod = {};
+    std::string key = {};
     bool operator==(const WarningStatus&) const = default;
     void declare(StatusFields& f);
 };

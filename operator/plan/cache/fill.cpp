@@ -30,7 +30,8 @@ void warnOfRedisMemory(const api::ScalableApp& app, const CacheSet& set, const O
                                      "when it is full: give keys an expiry and delete those that "
                                      "nobody needs, or raise `cache.memoryMiB`, which is " +
                                      std::to_string(set.memoryMiB) +
-                                     (losesKeys ? ". That restarts it without its keys" : "")},
+                                     (losesKeys ? ". That restarts it without its keys" : ""),
+                          .key = set.name},
               .percent = std::nullopt};
     for (const auto& [pod, answer] : answersTo(observed, writePollOf(set))) {
         fill.percent = unevictablePercent(*answer);

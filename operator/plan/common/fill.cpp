@@ -13,8 +13,9 @@ void warnOfFill(const api::ScalableApp& app, const std::vector<Fill>& fills,
                 std::vector<Warning>& out) {
     auto found = std::ranges::find_if(fills, [&](const Fill& fill) {
         return (!fill.percent || *fill.percent >= fill.warnAt - kFillMarginPercent) &&
-               std::ranges::contains(app.status.warnings, fill.warning.message,
-                                     &api::WarningStatus::message);
+               std::ranges::any_of(app.status.warnings, [&](const api::WarningStatus& before) {
+                   return before.reason == fill.warning.reason && before.key == fill.warning.key;
+               });
     });
     if (found == fills.end()) {
         found = std::ranges::find_if(

@@ -14,8 +14,8 @@
 namespace plan {
 
 struct Fill {
-    // The message identifies the warning in the previous status, which has no other field for its
-    // subject, such as a queue. So the message must not contain a measurement.
+    // The reason and the key identify the warning in the previous status. The message must not
+    // contain a measurement, which would cause a status write at each change.
     Warning warning;
     // Empty if the server does not answer. An existing warning then stays.
     std::optional<int64_t> percent;

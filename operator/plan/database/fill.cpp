@@ -47,7 +47,8 @@ Fill fillOfMember(const Cluster& db, const DatabaseCluster& cluster, const std::
     Fill out{.warning = {.reason = "VolumeAlmostFull",
                          .message = "PVC data-" + pod +
                                     " is almost full, and PostgreSQL stops when it is full: " +
-                                    firstRemedyForVolume(tags, cluster)},
+                                    firstRemedyForVolume(tags, cluster),
+                         .key = "data-" + pod},
              .percent = std::nullopt};
     const auto above = "` above " + std::to_string(claimMiB / 1024);
     if (fileSystemMiB > 2 * claimMiB) {

@@ -119,7 +119,9 @@ void warnOfBrokerFills(const api::ScalableApp& app, const Observed& observed,
     const auto answers = answersTo(observed, kBacklogPoll);
     std::vector<Fill> queues;
     for (const auto& room : roomsOfQueues(app)) {
-        Fill fill{.warning = {.reason = "QueueAlmostFull", .message = room.message},
+        Fill fill{.warning = {.reason = "QueueAlmostFull",
+                              .message = room.message,
+                              .key = room.queues.size() == 1 ? room.queues.front() : "*"},
                   .percent = std::nullopt};
         for (const auto& [pod, answer] : answers) {
             fill.percent = std::max(fill.percent, percentOfQueue(*answer, room));
@@ -138,7 +140,8 @@ void warnOfBrokerFills(const api::ScalableApp& app, const Observed& observed,
                          .message = "PVC data-" + pod +
                                     " is almost full, and a disk alarm blocks all publishers: let "
                                     "consumers work off the queues and their dead letters, or "
-                                    "raise `queue.storage.sizeGiB`"},
+                                    "raise `queue.storage.sizeGiB`",
+                         .key = "data-" + pod},
              .percent = answers.contains(pod)
                             ? percentOfBrokerDisk(*answers.at(pod), roomMiB, reserveMiB)
                             : std::nullopt});

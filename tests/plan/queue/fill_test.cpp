@@ -94,6 +94,16 @@ TEST_F(BrokerFill, AQueueWarnsBeforeItsLimitAndDeadLettersBeforeTheMemoryAlarm) 
                 HasSubstr("add consumers, or raise `queue.resources.limits.memory`"));
 }
 
+TEST_F(BrokerFill, AWarningStaysForItsQueueWhateverItsMessageWas) {
+    use(R"({"queues": [{"name": "orders", "maxLength": 100000}, {"name": "mail", "maxLength": 100000}]})");
+    ASSERT_NE(warningsAfter(waiting("mail", 80'000)), "");
+    for (auto& warning : app_.status.warnings) {
+        warning.message = "the wording of another release";
+    }
+    EXPECT_THAT(warningsAfter(waiting("orders", 75'000) + waiting("mail", 75'000)),
+                HasSubstr("the queue mail "));
+}
+
 TEST_F(BrokerFill, QueuesWithoutALimitWarnBeforeTheMemoryAlarmAloneAndTogether) {
     use(R"({"queues": [{"name": "orders"}, {"name": "mail"}]})");
     const auto below = waiting("orders", 600'000) + waiting("mail", 0);
