@@ -5,6 +5,7 @@
 #include "chaos/model/kinds.h"
 #include "chaos/model/paused.h"
 #include "chaos/model/restore.h"
+#include "chaos/report/reason_text.h"
 #include "chaos/schedule/objects.h"
 #include "chaos/verdict/verdict.h"
 #include "runtime/finalizer.h"
@@ -75,6 +76,9 @@ base::Result<run::Run> parseRun(const base::Json& object) {
         }
     }
     out.status = api::statusIn<run::Status>(object);
+    if (out.status.reason.empty() && out.status.aborted != out.abort) {
+        out.status.reason = report::guessReasonOfEarlyEnd(out.status);
+    }
     return out;
 }
 

@@ -20,6 +20,13 @@ run::Grade guessGrade(const run::Status& status, size_t index) {
                : run::Grade::Holds;
 }
 
+std::string guessReasonOfEarlyEnd(const run::Status& status) {
+    if (status.aborted.ends_with("(spec.safety.abortErrorPercent)")) {
+        return run::kTooManyErrors;
+    }
+    return status.aborted.starts_with("AppChanged: ScalableApp ") ? run::kAppChanged : "";
+}
+
 std::string expectationIn(const std::string& reason) {
     return reason.substr(0, std::min(reason.find(" holds"), reason.find(" is broken")));
 }

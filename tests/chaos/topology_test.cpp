@@ -5,6 +5,7 @@
 #include "base/json.h"
 #include "chaos/controller/observe.h"
 #include "chaos/controller/run_reconciler.h"
+#include "chaos/model/kinds.h"
 #include "chaos/pods/pod.h"
 #include "chaos/support/samples.h"
 
@@ -242,6 +243,21 @@ TEST(ProbePod, WhyItDoesNotRun) {
         "containerStatuses": [{"state": {"terminated": {"reason": "OOMKilled"}}}]}})"));
     EXPECT_TRUE(killed.ended);
     EXPECT_EQ(killed.problem, "OOMKilled");
+}
+
+TEST(ParseRun, KnowsWhyThePreviousReleaseEndedARunEarly) {
+    for (const auto& [aborted, reason] :
+         {std::pair("40 of 50 requests failed in 5 s (spec.safety.abortErrorPercent)",
+                    "TooManyErrors"),
+          {"AppChanged: ScalableApp shop was changed during the run", "AppChanged"},
+          {"it was paused", ""}}) {
+        auto object = parse(R"({"spec": {"app": "shop", "fault": {"type": "PodKill"}}})");
+        object["status"] = {{"phase", "Reverting"}, {"aborted", aborted}};
+        EXPECT_EQ(parseRun(object).value().status.reason, reason);
+        // The text of a user's abort decides nothing.
+        object["metadata"]["annotations"][kAbortAnnotation] = aborted;
+        EXPECT_EQ(parseRun(object).value().status.reason, "");
+    }
 }
 
 TEST(ParseRun, NamesTheFieldThatCannotBe) {
