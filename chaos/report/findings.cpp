@@ -155,8 +155,8 @@ LabelledLines recoveryLines(const run::Status& status) {
     }
     for (const auto& repair : recovery.repairs) {
         const auto& harm = repair.harm;
-        out.emplace_back(harm.kind != run::HarmKind::Workers ? "web pods replaced"
-                         : harm.worker.empty()               ? "worker pods replaced"
+        out.emplace_back(!harm.isOfWorkers()   ? "web pods replaced"
+                         : harm.worker.empty() ? "worker pods replaced"
                                                : "pods of " + harm.worker + " replaced",
                          repairText(repair));
     }

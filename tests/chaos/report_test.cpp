@@ -9,6 +9,7 @@
 #include <limits>
 
 #include "chaos/model/kinds.h"
+#include "chaos/report/findings.h"
 #include "chaos/report/schedule_history.h"
 #include "chaos/report/series.h"
 #include "chaos/report/statistics.h"
@@ -282,6 +283,19 @@ TEST(Report, GuessesTheGradesOfARunThatStoredNone) {
         EXPECT_FALSE(document.contains("grades"));
         EXPECT_THAT(report::html(document),
                     testing::HasSubstr(std::format("<li class=\"{}\">{}</li>", mark, reason)));
+    }
+}
+
+TEST(Report, NamesThePodsThatARepairReplaced) {
+    using enum run::HarmKind;
+    for (const auto& [harm, label] :
+         {std::pair(run::Harm{.kind = WebPods}, "web pods replaced"),
+          {{.kind = Workers}, "worker pods replaced"},
+          {{.kind = Workers, .worker = "mail"}, "pods of mail replaced"},
+          {{.kind = WorkerPods, .worker = "mail"}, "pods of mail replaced"}}) {
+        run::Status status;
+        status.recovery = run::Recovery{.repairs = {{.harm = harm}}};
+        EXPECT_EQ(report::recoveryLines(status).at(0).first, label);
     }
 }
 
