@@ -33,7 +33,8 @@ void ExperimentStatus::declare(api::StatusFields& f) {
     f.object("accepted", accepted,
              "Baseline statistics that later generations are compared with. To set them, annotate "
              "`scalableapp.dev/accept` with the generation.");
-    f.object("regression", regression, "Comparison of the statistics with the accepted baseline.");
+    f.nullIfEmpty().object("regression", regression,
+                           "Comparison of the statistics with the accepted baseline.");
     f.object("runs", runs, "Number of runs, by verdict.");
     api::declareConditions(f, conditions, {.most = 16},
                            "`Complete`: all runs of this generation have finished.");

@@ -348,6 +348,11 @@ TEST(Accepted, LaterGenerationsAreHeldAgainstIt) {
         one["spec"]["runs"] = 1;
         one["spec"]["load"]["path"] = "/cart";
     })));
+    const auto acceptedAgain = edit([](Json& one) {
+        one["metadata"]["annotations"][chaos::kAcceptAnnotation] =
+            one["metadata"]["generation"].dump();
+    });
+    EXPECT_EQ(base::at(acceptedAgain, "/status/regression"), nullptr);
 }
 
 TEST(Zones, EachHasItsOwnRecovery) {
