@@ -6148,6 +6148,9 @@ spec:
                     pod:
                       type: string
                       maxLength: 253
+                    key:
+                      type: string
+                      maxLength: 253
               endpoints:
                 type: array
                 maxItems: 32

@@ -1,13 +1,15 @@
 #include "api/selection.h"
 
 #include <algorithm>
+#include <array>
 #include <format>
 
 namespace api {
 namespace {
 
-// The number of frozen fields, which only falls when one is removed.
+// The number of spec fields marked `frozen` (api/traits.h). Never raise it: no new field is frozen.
 constexpr int kFrozenFields = 301;
+constexpr std::array kPrograms{"web", "workers[]", "jobs[]", "migration"};
 
 template <class Value>
 base::Json walkOver(Walk& walk, const char* path, void (*declare)(Fields&, Value&), Value& value) {
@@ -65,9 +67,10 @@ void checkTraits(const std::deque<Field>& fields, Problem& problem) {
         require(isWritable ||
                     (traits.effect < Effect::Count && (traits.restarts == 0 || traits.frozen)),
                 "pass the vector to `list`, so that the items can be written");
-        require(traits.effect < Effect::Held || parents.empty() ||
-                    traits.effect == parents.back() ||
-                    (parents.size() == 1 && parents.back() >= Effect::Release),
+        const bool isOfProgram =
+            parents.size() == 1 && std::ranges::contains(kPrograms, path.substr(0, path.find('.')));
+        require(parents.empty() || isOfProgram ||
+                    traits.effect <= std::max(parents.back(), Effect::Count),
                 "a release consists of the spec's and the programs' own fields, so move it there");
         parents.push_back(traits.effect);
     }
@@ -102,7 +105,7 @@ base::Json Selection::write(const ScalableApp& app) const {
         return base::Json::object();
     }
     Walk walk{.mode = Walk::Mode::Write, .reached = &reached_};
-    auto scratch = app;  // The declarations take mutable references.
+    auto scratch = app;  // A copy, because readSpec takes a mutable reference.
     return walkOver(walk, "", readSpec, scratch);
 }
 

@@ -426,7 +426,7 @@ TEST_F(Guard, EachShardsJobIsGuardedAndHasItsOwnReason) {
 }
 
 TEST_F(Guard, ARegionThatFollowsArmsNothing) {
-    tags_["region"] = {{"state", "Standby"}, {"writable", false}, {"term", 1}};
+    tags_["region"] = {{"state", "Following"}, {"writable", false}, {"term", 1}};
     auto spec = base::parseJson(R"({"loadBalancer": {"algorithm": "RoundRobin"},
         "geo": {"region": "east", "primary": {"region": "west", "term": 1}, "regions": [
             {"name": "east", "database": "db.east.example:5432", "web": "https://east.example"},
