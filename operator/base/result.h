@@ -1,4 +1,4 @@
-// The result of a function that can fail. Exceptions are caught at the library that throws them.
+// The result of a function that can fail. Exceptions from libraries are caught at the call.
 //
 //   auto port = parsePort("80");
 //   if (!port) {
@@ -23,8 +23,8 @@ inline std::unexpected<Error> fail(std::string message) {
     return std::unexpected(Error{std::move(message)});
 }
 
-// A std::expected whose accessors throw if the other side is set. The controller confines such a
-// defect to one reconcile, while the standard's accessors would have undefined behavior.
+// A std::expected that throws if code reads the value of a failed result, or the error of a
+// successful one. Such a bug then fails only one reconcile, instead of being undefined behavior.
 template <class T, class E = Error>
 struct [[nodiscard]] Result : std::expected<T, E> {
     using std::expected<T, E>::expected;
@@ -35,6 +35,11 @@ struct [[nodiscard]] Result : std::expected<T, E> {
         return std::forward<Self>(self).value();
     }
     auto* operator->(this auto&& self) { return &self.value(); }
+    // Accepts `value_or({})`, which Apple's std::expected does not.
+    template <class U = T>
+    T value_or(U&& other) const {
+        return ok() ? this->value() : static_cast<T>(std::forward<U>(other));
+    }
     template <class Self>
     decltype(auto) error(this Self&& self) {
         if (self.has_value()) {

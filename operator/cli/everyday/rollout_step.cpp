@@ -19,16 +19,16 @@ namespace {
 
 using base::Json;
 using base::textAt;
-using std::chrono::seconds;
 using End = RolloutStep::End;
 using Stage = RolloutProgress::Stage;
 
-// A failure must last this many polls, because the status may briefly describe the replaced pods.
+// A failure is final only after this many polls, because the status may still describe old pods.
 constexpr int kPollsUntilFailure = 3;
 constexpr int64_t kMostRestarts = 2;
-// The shortest wait for a retry. The kubelet looks for a missing Secret every 10 to 15 s.
-constexpr seconds kShortestRetry{20};
-constexpr seconds kLongestBackOff{320};
+// The shortest time to wait for the kubelet's next attempt to start a container. It retries a
+// missing Secret every 10 to 15 s.
+constexpr std::chrono::seconds kShortestRetry{20};
+constexpr std::chrono::seconds kLongestBackOff{320};
 
 bool isCrash(const api::CauseStatus& cause) {
     return cause.reason == "CrashLoopBackOff" || cause.reason == "OOMKilled" ||
@@ -40,8 +40,8 @@ bool isInRelease(const api::CauseStatus& cause) {
            cause.tier == "migration" || cause.tier == "recreate";
 }
 
-// Whether the cause is marked permanent, as for an image that the registry refuses. The operator
-// still waits for its deadline, because the image may yet be pushed.
+// Whether the status marks the failure as permanent, as when the registry refuses the image. The
+// command then fails early. The operator itself keeps waiting, in case the image is pushed later.
 bool imageIsRefused(const api::CauseStatus& cause) {
     return cause.permanent.value_or(false);
 }
@@ -51,7 +51,8 @@ const api::ReleaseEntry& lastReleaseOf(const api::AppStatus& status) {
     return status.web->releases.empty() ? kNone : status.web->releases.back();
 }
 
-// Whether the root cause is in the pods of an earlier release, which serve during a hold.
+// Whether the status blames the previous release's pods for its problem. Those pods keep serving
+// while the new release is held back, for example by its migration.
 bool blamesEarlierRelease(const api::AppStatus& status) {
     const auto tier = rootCauseOf(status).tier;
     const auto& release = lastReleaseOf(status);
@@ -62,8 +63,8 @@ api::CauseStatus causeOfAttempt(const api::AppStatus& status) {
     return blamesEarlierRelease(status) ? *lastReleaseOf(status).cause : rootCauseOf(status);
 }
 
-// Whether the same failure was the root cause before the command. A cause without a pod has its
-// start time in its text.
+// Whether the status reported the same failure before the command. Failures without a pod are
+// compared by message, which includes the time at which they began.
 bool isEarlierCause(const RolloutGoal& goal, const api::CauseStatus& cause) {
     const auto earlier = rootCauseOf(goal.before.status);
     return !cause.reason.empty() && cause.reason == earlier.reason && cause.tier == earlier.tier &&
@@ -93,7 +94,8 @@ bool releaseServes(const api::AppStatus& status) {
 }
 
 bool releaseIsHeld(const ParsedApp& app) {
-    // The status lists no release before the first web Deployment exists, which a migration delays.
+    // `Migrated` is checked too, because the status lists no release during the very first
+    // migration.
     return !isTrue(app.status, "Ready") &&
            (lastReleaseOf(app.status).heldBy ||
             (base::at(app.json, "/spec/migration") != nullptr && !isTrue(app.status, "Migrated")));
@@ -105,8 +107,8 @@ const api::Condition* passedDeadlineIn(const api::AppStatus& status) {
     return stalled != nullptr && stalled->reason == "ProgressDeadlineExceeded" ? stalled : nullptr;
 }
 
-// Whether the rollout's deadline had passed before the command. A restart keeps the generation, so
-// a passed deadline stays in the status until the application is Ready.
+// Whether the rollout's deadline had already passed before this command. An old `Stalled` stays set
+// until the spec changes or the application is Ready, so restarting pods does not clear it.
 bool deadlinePassedBefore(const api::AppStatus& before, const api::AppStatus& now) {
     const auto* then = api::findCondition(before.conditions, "Stalled");
     const auto* stalled = passedDeadlineIn(now);
@@ -114,12 +116,12 @@ bool deadlinePassedBefore(const api::AppStatus& before, const api::AppStatus& no
            stalled->lastTransitionTime == then->lastTransitionTime;
 }
 
-seconds deadlineOf(const Json& app) {
-    return seconds(base::intAt(app, "/spec/progressDeadlineSeconds")
-                       .value_or(api::ScalableApp().progressDeadlineSeconds));
+std::chrono::seconds deadlineOf(const Json& app) {
+    return std::chrono::seconds(base::intAt(app, "/spec/progressDeadlineSeconds")
+                                    .value_or(api::ScalableApp().progressDeadlineSeconds));
 }
 
-// Returns the names of the release settings that differ between the resources.
+// Returns the names of the release settings that have changed since the command wrote the resource.
 std::vector<std::string> settingsChangedSince(const Json& written, const Json& now) {
     if (base::intAt(written, "/metadata/generation") == base::intAt(now, "/metadata/generation")) {
         return {};
@@ -143,7 +145,7 @@ RolloutProgress progressOfHold(const api::ReleaseEntry& release) {
                          imageIsRefused(cause)};
 }
 
-// Returns the progress once the operator has seen the spec.
+// Returns the rollout's progress. The operator must already have seen the current spec.
 RolloutProgress progressOfAttempt(const RolloutGoal& goal, const ParsedApp& app,
                                   const api::Condition& ready) {
     const auto& release = lastReleaseOf(app.status);
@@ -152,7 +154,9 @@ RolloutProgress progressOfAttempt(const RolloutGoal& goal, const ParsedApp& app,
     const bool isEarlier = isEarlierCause(goal, cause);
     const bool hasFailed = !isReady && (isTrue(app.status, "Stalled") || ready.reason == "Paused" ||
                                         imageIsRefused(cause));
-    // If an unrelated server has failed, `Ready` and `Stalled` describe only that server.
+    // If a server that this change does not touch, such as Redis, has failed, `Ready` and `Stalled`
+    // say nothing about the rollout. Judge it by what holds the release back, or else by the
+    // Deployments.
     if (!goal.image.empty() && (isEarlier || hasFailed || release.cause) &&
         isInUnaffectedServer(goal.before, app, cause)) {
         return release.heldBy ? progressOfHold(release) : RolloutProgress{Stage::AllDeployments};
@@ -174,7 +178,7 @@ RolloutProgress progressOfAttempt(const RolloutGoal& goal, const ParsedApp& app,
     return out;
 }
 
-// The inputs of a step whose poll could read the application.
+// The inputs for judging one poll in which the application could be read.
 struct StepInput {
     const RolloutGoal& goal;
     const RolloutPoll& poll;
@@ -193,15 +197,15 @@ void abortRollout(std::string error, RolloutStep& out) {
     out.error = std::move(error);
 }
 
-// Returns the cause's pod, or null if the poll has not found it.
+// Returns the pod that `cause` blames, or null if the poll has not found it.
 const Json* podOfCause(const RolloutPoll& poll, const api::CauseStatus& cause) {
     const auto found = std::ranges::find(
         poll.pods, cause.pod, [](const Json& pod) { return textAt(pod, "/metadata/name"); });
     return found == poll.pods.end() ? nullptr : &*found;
 }
 
-// Whether the cause's pod has restarted too often. Restarts count only while that pod is the
-// cause, because it may have lacked its database before.
+// Whether the pod that the status blames has restarted too often. Only restarts since it was first
+// blamed count, because earlier crashes may be due to a database that was not up yet.
 bool keepsCrashing(const RolloutPoll& poll, RolloutState& state) {
     const auto& cause = state.failure.cause;
     if (!isInRelease(cause)) {
@@ -216,25 +220,26 @@ bool keepsCrashing(const RolloutPoll& poll, RolloutState& state) {
                                                 : api::containerStatus(*pod, cause.container);
     const auto more =
         status.restarts - state.restarts.try_emplace(cause.pod, status.restarts).first->second;
-    // A pod that has failed for long has a five-minute back-off, so one more failure is enough.
+    // If the pod was crashing before this command, one more crash is enough, because the kubelet
+    // may wait 5 min between restarts.
     return more >= kMostRestarts || (state.failure.isEarlier && more > 0 && !status.running);
 }
 
-// Returns how long to wait before accepting a failure. A failure from before the command may
-// already be fixed, which shows only at the next attempt.
-seconds failureGracePeriod(const StepInput& in, const RolloutFailure& failure) {
+// Returns how long to wait before reporting a failure as final. A failure from before the command
+// may already be fixed, which shows only when the pod or Job is tried again.
+std::chrono::seconds failureGracePeriod(const StepInput& in, const RolloutFailure& failure) {
     const auto& cause = failure.cause;
     const auto& before = in.goal.before;
     if (!failure.isEarlier) {
         return deadlinePassedBefore(before.status, in.app.status) && !imageIsRefused(cause)
                    ? deadlineOf(in.app.json)
-                   : seconds(0);
+                   : std::chrono::seconds(0);
     }
     if (cause.pod.empty()) {
         const bool changed = !in.goal.deletedJobs.empty() || in.poll.watchesDeployments ||
                              base::intAt(before.json, "/metadata/generation") !=
                                  base::intAt(in.app.json, "/metadata/generation");
-        return changed ? kShortestRetry : seconds(0);
+        return changed ? kShortestRetry : std::chrono::seconds(0);
     }
     if (isCrash(cause)) {
         return std::max(deadlineOf(in.app.json), kLongestBackOff);
@@ -245,8 +250,8 @@ seconds failureGracePeriod(const StepInput& in, const RolloutFailure& failure) {
         !base::parseTime(textAt(*pod, "/metadata/creationTimestamp"), created)) {
         return kShortestRetry;
     }
-    // The kubelet doubles the back-off, so the back-off is about as long as the pod's age.
-    const auto age = std::chrono::duration_cast<seconds>(in.time.began - created);
+    // The kubelet's back-off doubles with each attempt, so by now it is about the pod's age.
+    const auto age = std::chrono::duration_cast<std::chrono::seconds>(in.time.began - created);
     return std::clamp(age + kShortestRetry, kShortestRetry, kLongestBackOff);
 }
 
@@ -283,8 +288,8 @@ void judgeCause(const StepInput& in, const RolloutProgress& progress, RolloutSte
     }
 }
 
-// Looks for a failure in the Deployment's pods. The status names only one cause, which may be
-// unrelated or older than the restart.
+// Looks for a failure in the Deployment's pods. The application's status is not enough: it names
+// only one cause, which may be unrelated or predate the command's restart of the pods.
 RolloutProgress progressOfPods(const StepInput& in, const Json& deployment) {
     const auto* progressing = api::conditionOf(deployment, "Progressing");
     const bool isLate = progressing != nullptr && in.time.waited >= kShortestRetry &&
@@ -304,17 +309,17 @@ RolloutProgress progressOfPods(const StepInput& in, const Json& deployment) {
             .hasFailed = isLate};
 }
 
-// Whether to keep waiting for the check of the shards' schema. The release already serves, so
-// this wait ends before --timeout would fail the command.
+// Whether to keep waiting for the check of the shards' schema. The new release already serves by
+// now, so the wait ends shortly before --timeout would make the command fail.
 bool awaitsShardCheck(const StepInput& in, RolloutState& state) {
-    constexpr seconds kLongestWait{60};
-    constexpr seconds kReserve{5};
+    constexpr std::chrono::seconds kLongestWait{60};
+    constexpr std::chrono::seconds kReserve{5};
     if (!in.app.status.sharding->checking) {
         return false;
     }
     if (!state.shardCheckEnds) {
-        state.shardCheckEnds =
-            std::min(in.time.waited + kLongestWait, seconds(in.goal.timeoutSeconds) - kReserve);
+        state.shardCheckEnds = std::min(in.time.waited + kLongestWait,
+                                        std::chrono::seconds(in.goal.timeoutSeconds) - kReserve);
     }
     return in.time.waited < *state.shardCheckEnds;
 }
@@ -324,8 +329,8 @@ void judgeDeployments(const StepInput& in, RolloutStep& out) {
     if (in.poll.unfinished) {
         judgeCause(in, progressOfPods(in, *in.poll.unfinished), out);
     } else if (state.awaitsConfig) {
-        // If neither is true, the hold has just ended. The next poll shows whether the operator
-        // restarts pods.
+        // Pods with outdated config have yet to be restarted. Print this only if the restart has to
+        // wait: for the operator, or for a release that is held back.
         if (state.wasHeld || in.poll.awaitsOperator) {
             judgeCause(in, {.message = "waiting for the operator to restart pods"}, out);
         }
@@ -365,7 +370,8 @@ void judgePoll(const StepInput& in, RolloutStep& out) {
     } else if (!in.poll.forbidden) {
         judgeDeployments(in, out);
     }
-    // A 403 for a pod matters only after a crash. For a pod that is starting, the status is enough.
+    // Whether judging the rollout requires reading pods or Deployments. If so, a 403 on those reads
+    // ends the command. While a pod is merely starting, the application's status is enough.
     const bool needsPermission = progress.stage != Stage::AwaitsCause ||
                                  (isCrash(progress.cause) && isInRelease(progress.cause));
     if (out.end == End::None && in.poll.forbidden && needsPermission) {
@@ -428,7 +434,7 @@ RolloutStep stepRollout(const RolloutGoal& goal, RolloutState state, const Rollo
         out.end = End::Unreadable;
     }
     auto& failure = out.next.failure;
-    if (out.end == End::None && time.waited >= seconds(goal.timeoutSeconds)) {
+    if (out.end == End::None && time.waited >= std::chrono::seconds(goal.timeoutSeconds)) {
         failure.prefix = std::format("not done after {} s (--timeout): ", goal.timeoutSeconds);
         out.end = End::Failed;
     }
