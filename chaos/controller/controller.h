@@ -44,9 +44,10 @@
 
 namespace chaos {
 
-// The default number of threads that reconcile runs. Most of them only wait for the API server or a
-// driver. The queue reserves an eighth of the workers for namespaces that have none, so with fewer
-// than eight, one namespace can block the others.
+// The default number of threads that reconcile ChaosRuns. Most of them only wait, for the API
+// server or for `powerCommand` or `networkCommand`. The work queue reserves an eighth of the
+// threads for namespaces with no reconcile in progress. With fewer than eight threads none is
+// reserved, so one namespace can block the others.
 inline constexpr int kDefaultRunWorkers = 32;
 
 struct ControllerOptions {
@@ -54,9 +55,9 @@ struct ControllerOptions {
     std::string probeImage;
     int workers = kDefaultRunWorkers;
     run::Site site;
-    std::string powerCommand;    // empty if there is no power driver
-    std::string networkCommand;  // empty if there is no network driver
-    std::string webhookSecret;   // the mounted Secret's directory; empty for no webhook
+    std::string powerCommand;    // switches nodes off and on (power.h); empty for none
+    std::string networkCommand;  // disconnects and reconnects nodes (power.h); empty for none
+    std::string webhookSecret;   // the directory of the Secret with the webhook's URL, if any
 };
 
 class Controller {

@@ -1,20 +1,20 @@
 // Creates the ChaosRuns of each generation of a ChaosExperiment, one at a time, and derives the
-// experiment's status from them. Different keys can be reconciled concurrently.
+// experiment's status from them. Different experiments can be reconciled concurrently.
 //
-// The first run is named <experiment>-<generation>. Later runs add "-r" and their number, and the
-// control run, which comes first, adds "-r0". The names are unique and deterministic, so a
-// restarted or second controller finds the existing run instead of starting another.
+// The first run with the fault is named <experiment>-<generation>. Later runs add "-r" and their
+// number. A control run, which has no fault, comes before them and adds "-r0". The names are
+// deterministic, so a restarted or second controller finds the existing run and starts no other.
 //
 // A run's spec is an immutable copy, so editing the experiment starts a new run. The earlier run
 // continues only if its fault has begun. To repeat an experiment, a user changes spec.runToken.
-// Deleting a run aborts it, and the run is not recreated, because the status records the
-// generation. Deleting the experiment deletes its runs through their owner references.
+// Deleting a run aborts it. It is not recreated, because the experiment's status records the
+// generation that has run. Deleting the experiment deletes its runs through their owner references.
 //
-// A generation's series stops after a run that ended early or left the application broken. It also
-// stops after a control run that is not Resilient, because an application that fails without a
-// fault proves nothing about one. A change of the spec starts a new series. No run starts while the
-// experiment has the annotation scalableapp.dev/pause: "true". All runs of the current generation
-// are kept for its statistics, and spec.runsHistoryLimit limits the older ones.
+// A generation gets no further run after one that ended early or left the application broken. The
+// same holds if the control run's verdict is not Resilient, because an application that fails
+// without a fault proves nothing about one. No run starts while the experiment has the annotation
+// scalableapp.dev/pause: "true". All runs of the current generation are kept for its statistics,
+// and spec.runsHistoryLimit limits the older ones.
 #pragma once
 
 #include <cstdint>
@@ -57,16 +57,17 @@ class ExperimentReconciler {
     const base::Clock& clock_;
 };
 
-// The reason of the condition Complete after a user deleted a run. No further run follows.
+// The reason of an experiment's Complete condition after a user deleted a run, ending the series.
 inline constexpr const char* kSeriesAborted = "Aborted";
-// The reason of the condition Complete if a run of another owner has the next run's name.
+// The reason of the Complete condition if a run of another owner already has the next run's name.
 inline constexpr const char* kNameTaken = "NameTaken";
 
-// Returns the run numbers of one generation, in order. 0 is the control run.
+// Returns the numbers of the runs that the experiment's spec calls for, in order. 0 is the control
+// run, which sends the load without a fault.
 std::vector<int64_t> ordinals(const base::Json& experiment);
 
-// These return the name and the object of the run with number `ordinal` (0 is the control run), and
-// the experiment's status from its `runs`, which may be in any order.
+// runName() and runOf() return the name and the ChaosRun object of run number `ordinal`.
+// experimentStatus() derives the experiment's status from its `runs`, which may be in any order.
 std::string runName(const base::Json& experiment, int64_t ordinal);
 base::Result<base::Json> runOf(const base::Json& experiment, int64_t ordinal);
 ExperimentStatus experimentStatus(const base::Json& experiment, const std::vector<base::Json>& runs,

@@ -1,6 +1,6 @@
-// Tracks why runs cannot make progress, so that the log gets one line when a problem begins,
-// changes or ends. The three causes need different responses: none (this process is not the
-// leader), a check of the API server, or a new permission or credential. The class is thread-safe.
+// Tracks why chaos runs cannot make progress, so that the log gets one line when a problem begins,
+// changes or ends. The causes are: this process is not the leader (harmless), the API server is
+// unreachable, or it refuses a call (a permission or credential is missing). Thread-safe.
 #pragma once
 
 #include <atomic>
@@ -21,10 +21,10 @@ class Hindrance {
         "the API server refuses what chaos runs need; they resume when it allows it";
     static constexpr std::string_view kOver = "chaos runs resume";
 
-    // Returns the line to log for `error`. Returns none for a known problem or a cancelled call.
+    // Returns the line to log for `error`, or nullopt if it is already logged or a cancellation.
     std::optional<std::string_view> met(const kube::ApiError& error);
-    // Returns true if an earlier problem has now ended. `wrote` says that a write succeeded, which
-    // matters because a process that is not the leader can still read.
+    // Records a successful call, and returns true if that ends a problem. `wrote` says that the
+    // call was a write, which matters because a process that is not the leader can still read.
     bool passed(bool wrote);
 
   private:

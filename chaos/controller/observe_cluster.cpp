@@ -1,5 +1,5 @@
-// The Observer's reads outside the application: nodes and their other pods, the operator, and the
-// NetworkPolicy of a partition.
+// The Observer methods that read objects outside the application: nodes and their pods, the
+// operator's pods, and the NetworkPolicy of a network partition.
 #include <algorithm>
 
 #include "base/json.h"
@@ -19,8 +19,8 @@ constexpr std::chrono::minutes kNoZone{1};
 
 }  // namespace
 
-// Reads the nodes that a fault can affect: all candidates until the run has chosen its targets, and
-// afterwards only the chosen nodes.
+// Reads the nodes that a fault can affect. Until the run has chosen the nodes to disrupt, these are
+// all nodes (of the run's zone, if it names one). Afterwards, they are only the chosen nodes.
 ApiResult<void> Observer::lookAtNodes(const run::Run& run, run::Seen& seen,
                                       const std::stop_token& stop) {
     for (const auto& effect : run.status.effects) {
@@ -43,7 +43,7 @@ ApiResult<void> Observer::lookAtNodes(const run::Run& run, run::Seen& seen,
         {.labelSelector = zone.empty() ? "" : std::string(topology::kZoneLabel) + "=" + zone},
         stop);
     if (!list && list.error().is(ErrorKind::Forbidden)) {
-        return {};  // without the permission no node is visible, which the fault reports
+        return {};  // `seen.nodes` stays without candidates, which the fault reports later
     }
     if (!list) {
         return std::unexpected(list.error());
@@ -135,7 +135,7 @@ ApiResult<void> Observer::lookAtPolicy(const run::Run& run, run::Seen& seen,
         seen.policyUid = (*got)->meta().uid;
         return {};
     }
-    // Without the permission, the run can have a NetworkPolicy only if it created one earlier.
+    // A Forbidden error counts as "no policy", unless the run's own fault uses a NetworkPolicy.
     const auto& effects = run.status.effects;
     bool made = std::ranges::any_of(
         effects, [](const run::Effect& effect) { return effect.kind == effects::kIsolation; });
@@ -169,7 +169,7 @@ ApiResult<std::string> Observer::zoneOf(const std::string& node, const std::stop
     if (zoneOfNode_.size() >= kMaxNodes) {
         zoneOfNode_.clear();
     }
-    // A node's zone never changes, but a node without a zone may get its label later.
+    // Cache a zone forever, as it never changes. Cache "no zone" briefly, as a label may follow.
     zoneOfNode_[node] = {zone, zone.empty() ? clock_.steady() + kNoZone : base::SteadyTime::max()};
     return zone;
 }

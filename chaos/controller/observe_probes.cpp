@@ -1,4 +1,4 @@
-// The Observer's reads of a run's own pods and their logs.
+// The Observer methods that read the pods that a run has started, and their logs.
 #include <array>
 #include <tuple>
 
@@ -16,8 +16,8 @@ namespace {
 using kube::ApiResult;
 using kube::ErrorKind;
 
-// The length of a log's tail. It covers the last seconds of a probe with the maximum number of
-// views, each of which writes one line a second.
+// How many lines to read from the end of the probe's log. The probe writes one line a second for
+// each address that it tests. This covers the last seconds even if it tests the maximum number.
 constexpr int kTailLines = 300;
 
 std::string waitingText(const base::Json& pod) {
@@ -125,8 +125,9 @@ ApiResult<void> Observer::lookAtTwin(const run::Run& run, run::Seen& seen,
     if (run.status.phase > run::Phase::SteadyState) {
         return {};
     }
-    // The twin is copied from the Deployment's template. A running pod already contains what
-    // admission webhooks inject, and a copy would get that twice.
+    // A Dependency fault creates an extra web pod from the web Deployment's pod template. It does
+    // not copy a running pod, because admission webhooks would then add their changes a second
+    // time.
     const auto deployments =
         client_.list(kDeployments,
                      {.namespace_ = run.namespace_,
@@ -214,7 +215,7 @@ ApiResult<void> Observer::readInjectorLogs(const run::Run& run, run::Seen& seen,
             if (!log && log.error().is(ErrorKind::Forbidden)) {
                 return std::unexpected(log.error());
             }
-            injector.log = log ? *log : "";  // the run retries until the fault's deadline
+            injector.log = log ? *log : "";  // an unreadable log is read again until the deadline
         }
     }
     return {};

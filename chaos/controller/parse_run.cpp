@@ -71,7 +71,7 @@ base::Result<run::Run> parseRun(const base::Json& object) {
         auto& failover = out.spec.expectations.failover;
         failover = failover == "Required" ? "Ignore" : failover;
         if (!verdict::asksAnything(out.spec)) {
-            // With no expectation left, the run must still prove that the load alone is harmless.
+            // No expectation is left, so require that the load alone causes no unusual errors.
             out.spec.expectations.webErrorPercent = out.spec.steadyState.webErrorPercent;
         }
     }

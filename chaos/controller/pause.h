@@ -17,8 +17,8 @@ struct Paused {
     std::vector<std::string> problems;  // the objects that may still start a run, and why
 };
 
-// Returns a warning if Flux deploys the object, and otherwise "". Flux removes annotations that
-// kubectl or the plugin has added.
+// Returns a warning that Flux will remove `annotation`, or "" if Flux does not deploy the object.
+// Flux removes the annotations that kubectl or the plugin adds.
 std::string fluxNoteOn(const base::Json& object, const std::string& annotation,
                        const std::string& value);
 

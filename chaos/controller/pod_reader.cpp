@@ -16,7 +16,7 @@ namespace {
 
 constexpr std::chrono::seconds kPodWatchLasts{1};
 constexpr std::chrono::milliseconds kPodWatchSlack{500};
-// A watch that has been unused for this long is dropped. A failed watch is not retried sooner.
+// A watch is dropped this long after its last use. A failed watch is replaced only after that.
 constexpr std::chrono::seconds kPodWatchExpires{5};
 
 ReadPod readPodOf(const kube::ObjectPtr& object) {
@@ -40,8 +40,9 @@ class PodReader::Watch {
             std::jthread([this, &client](const std::stop_token& stop) { follow(client, stop); });
     }
 
-    // Returns the watched pods, or nullopt for good once the watch has failed or seemed stuck. The
-    // caller then lists the pods, and must not get older data from this watch afterwards.
+    // Returns the watched pods, or nullopt once the watch has failed or seemed stuck. The caller
+    // then lists the pods itself. The failure is permanent, because a watch that recovered could
+    // return older data than that list.
     std::optional<std::vector<ReadPod>> pods() {
         const std::lock_guard lock(mutex_);
         failed_ = failed_ || clock_.steady() > provedAt_ + kPodWatchLasts + kPodWatchSlack;
@@ -70,7 +71,8 @@ class PodReader::Watch {
                 kPods, options, [this](std::string_view line) { take(line); }, stop);
             const bool unused = hasExpired() || stop.stop_requested();
             const std::lock_guard lock(mutex_);
-            // The server ends a watch early if it cannot keep up.
+            // The server ends a watch early if it cannot keep up, so an early end counts as a
+            // failure.
             const bool early = clock_.steady() < provedAt_ + kPodWatchLasts - kPodWatchSlack;
             if (failed_ || !ended || early || unused) {
                 failed_ = true;
@@ -101,7 +103,7 @@ class PodReader::Watch {
     const base::Clock& clock_;
     kube::WatchOptions options_;
     std::mutex mutex_;
-    std::map<std::string, ReadPod> pods_;  // by name, which is the order of a list
+    std::map<std::string, ReadPod> pods_;  // sorted by pod name, like a list from the API server
     base::SteadyTime provedAt_;
     base::SteadyTime usedAt_;
     bool failed_ = false;

@@ -1,9 +1,9 @@
-// Reads an application's pods for a run, which may poll them four times a second.
+// Reads an application's pods for a ChaosRun, which may poll them four times a second.
 //
-// The reader normally lists the pods. While a run only observes a large application, the reader
-// lists once and then follows a watch. The server ends that watch every second, which proves that
-// it is not stuck. Without that proof the pods are listed again, so a watch cannot hide a change.
-// Calls block, and can be concurrent for different runs.
+// Each read normally lists the pods. In the phases Observing and Verifying, a large application is
+// listed once and then followed with successive watches of one second each. A watch that does not
+// end on time may be stuck and hide changes, so the reader then lists the pods again. Calls block,
+// and can be concurrent for different runs.
 #pragma once
 
 #include <map>

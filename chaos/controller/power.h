@@ -10,9 +10,9 @@
 // examples/chaos/power-command.sh and `tests/cluster/cluster node`.
 //
 // The command is split at spaces and run without a shell. It comes from this process's flags, never
-// from a cluster object. set() is thread-safe, and serializes calls for the same node, because a
-// run and the sweep may both switch it. set() blocks until the command ends or times out. Its error
-// says how the command ended, and the command's output goes to the log.
+// from a cluster object. set() blocks until the command ends or times out. Its error says how the
+// command ended, and the command's output goes to the log. set() is thread-safe. Calls for one node
+// take turns, because a chaos run and the cleanup of leftover faults (sweep.h) may both switch it.
 #pragma once
 
 #include <chrono>

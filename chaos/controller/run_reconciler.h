@@ -28,7 +28,7 @@ namespace chaos {
 struct RunOptions {
     std::string probeImage;
     run::Site site;
-    Drivers drivers;  // for site.power and site.cables; must outlive the reconciler
+    Drivers drivers;  // the node power and network commands; must outlive the reconciler
 };
 
 class RunReconciler {
@@ -40,13 +40,14 @@ class RunReconciler {
                                const runtime::ReconcileContext& context);
 
   private:
-    // The data that one turn passes to the turn that follows immediately. Losing it is harmless,
-    // because the state machine then repeats its requests.
+    // The data that one call of turn() leaves for the next call in the same reconcile. Losing it is
+    // harmless, because the state machine then repeats its requests.
     struct Left {
         std::vector<run::ActionResult> results;
         std::vector<std::string> tenantsOf;
     };
-    // Reads the cluster once and executes one step. Returns nullopt to take another turn at once.
+    // Reads the cluster and executes one step of the state machine. Returns nullopt if the caller
+    // should call it again at once.
     std::optional<runtime::Outcome> turn(run::Run& run, std::string& version, Left& left,
                                          const runtime::ReconcileContext& context);
     kube::ApiResult<run::Seen> look(const run::Run& run, std::vector<std::string> tenantsOf,
@@ -76,10 +77,10 @@ class RunReconciler {
     EventSink events_;
     runtime::Metrics& metrics_;
     Observer observer_;
-    // Locks held from the check that no other run disturbs the application until the status write
-    // that starts this run.
+    // Locks that keep two runs from starting on one application. A lock is held from the check for
+    // other runs until the status write that starts the run.
     Claims starting_;
-    // The time of an active run's last poll whose result was saved in the status.
+    // When an active run last polled the cluster and saved the result in its status.
     struct Look {
         std::string uid;
         base::WallTime at;

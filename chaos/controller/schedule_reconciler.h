@@ -1,6 +1,6 @@
-// Starts the runs of a ChaosSchedule when schedule/decide.h finds them due. The order of the writes
-// survives a crash: first the run, then lastScheduleTime, then the deletions. A run's name contains
-// its scheduled time, so a second attempt finds the existing run. Different keys can be reconciled
+// Starts the runs of a ChaosSchedule when schedule/decide.h finds them due. It creates the run,
+// then writes lastScheduleTime, and then deletes old runs. A crash in between starts no run twice,
+// because a run's name contains its scheduled time. Different schedules can be reconciled
 // concurrently.
 #pragma once
 
@@ -22,7 +22,7 @@ namespace chaos {
 
 class ScheduleReconciler {
   public:
-    // `notifies` is true if a webhook sends the status's `pendingNotifications`.
+    // `notifies` is true if a webhook is configured to send `status.pendingNotifications`.
     ScheduleReconciler(kube::Client& client, EventSink events, runtime::Metrics& metrics,
                        const base::Clock& clock, bool notifies = false);
 
@@ -32,7 +32,7 @@ class ScheduleReconciler {
   private:
     kube::ApiResult<void> lookAtApp(const kube::ObjectKey& app, schedule::Seen& seen,
                                     const std::stop_token& stop);
-    // Executes the decision. Returns nullopt on success, or the outcome that ends the reconcile.
+    // Aborts and starts runs as decided. Returns nullopt on success, or the reconcile's outcome.
     std::optional<runtime::Outcome> carryOut(const base::Json& object,
                                              const schedule::Decision& decision,
                                              const std::stop_token& stop);

@@ -1,10 +1,10 @@
 // The sweep reverts what faults have left behind: node marks, taints, cordons, powered-off nodes
-// and NetworkPolicies. It does so once the fault's deadline has passed, or its run is gone,
-// finished or being deleted. The sweep needs only the data on the affected objects.
+// and NetworkPolicies. It does so once the fault's deadline has passed, or its ChaosRun is gone,
+// finished or being deleted. All that it needs to revert a fault is stored on the affected objects.
 //
-// The leader sweeps every few seconds. With `all`, the sweep ignores deadlines, as `kubectl
-// scalableapp chaos abort --all` does. With `overdueBy`, which the operator's own sweep sets, it
-// reverts only what is that long overdue. Calls block and are thread-safe.
+// The leading chaos controller sweeps every few seconds. `kubectl scalableapp chaos abort --all`
+// sweeps with the option `all`, which ignores deadlines. The operator also sweeps, but reverts only
+// faults whose deadline passed at least `overdueBy` ago. Calls block and are thread-safe.
 #pragma once
 
 #include <chrono>
@@ -26,9 +26,9 @@ struct SweepOptions {
     std::string namespace_{};  // the namespace of the NetworkPolicies; empty for all
     bool nodes = true;
     bool policies = true;
-    // Whether to remove the finalizer of deleted runs that still wait for a chaos controller. The
-    // sweep finds their leftovers without them. With `all`, other runs lose the finalizer too, once
-    // nothing is left to revert.
+    // Whether to remove the finalizer from deleted ChaosRuns. This is safe, because the sweep can
+    // revert a fault without its ChaosRun. With `all`, the other ChaosRuns lose the finalizer too,
+    // once nothing is left to revert.
     bool runs = true;
     std::optional<std::chrono::seconds> overdueBy{};
     std::string thawImage{};  // the image that resumes frozen pods; empty to skip pods
@@ -39,7 +39,7 @@ struct Swept {
     std::vector<std::string> problems;  // what could not be reverted, and why
 };
 
-// The cleanup of one object. `take` sends requests only to `namespace_`.
+// The cleanup of one object. `take` performs it, and sends API requests only to `namespace_`.
 struct SweepStep {
     std::string namespace_;
     std::function<void(Swept&, const std::stop_token&)> take;
@@ -47,16 +47,17 @@ struct SweepStep {
 
 class Sweep {
   public:
-    // Nodes that need a missing driver are left to a process that has the driver.
+    // `drivers` switch a node's power and network back on. If the needed driver is missing, the
+    // sweep reports a problem, and leaves the node to a process that has the driver.
     Sweep(kube::Client& client, const base::Clock& clock, Drivers drivers);
     Swept once(const SweepOptions& options, const std::stop_token& stop);
-    // Returns the steps without executing them, for a caller that runs them in parallel. The steps
-    // refer to this Sweep.
+    // Returns the cleanups that once() would perform, for a caller that runs them in parallel. They
+    // must not outlive this Sweep.
     std::vector<SweepStep> find(const SweepOptions& options, Swept& out,
                                 const std::stop_token& stop);
 
   private:
-    // Returns why a run's leftover may be reverted now, or "" if the run still needs it.
+    // Returns why something that a run left behind may be reverted now, or "" if it must stay.
     std::string due(const SweepOptions& options, const std::string& namespace_,
                     const std::string& run, const std::string& uid, base::WallTime deadline,
                     const std::stop_token& stop);

@@ -1,7 +1,8 @@
-// Runs the sweep (sweep.h) every few seconds while this process is the leader, and reports the
-// results in the log and the metrics. The chaos controller sweeps everything that runs left behind.
-// If the chart allows it, the operator sweeps what is long overdue, in case no chaos controller
-// runs. Construct the loop before the manager's run(), and keep it alive until run() returns.
+// Runs the sweep (sweep.h), which reverts what faults have left behind, such as taints. It runs
+// every few seconds while this process is the leader, and reports to the log and the metrics. The
+// chaos controller reverts all leftovers. The operator is a fallback, if the Helm chart allows
+// that: it reverts only faults that are long past their deadline. Create the loop before calling
+// the manager's run(), and keep it alive until run() returns.
 #pragma once
 
 #include <chrono>

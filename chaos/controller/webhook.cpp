@@ -121,7 +121,7 @@ base::Status WebhookReconciler::post(const base::Json& message, const std::stop_
                                       .timeout = kWebhookTimeout},
                                      stop);
     if (!response) {
-        // The transport's error is safe to log. It names the host, but not the secret path.
+        // This error is safe to log. It names the host, but not the URL's path, which is secret.
         base::logWarning("the webhook's receiver did not respond",
                          {{"error", response.error().message}});
         return base::fail("the receiver did not respond: the chaos controller's log says why");

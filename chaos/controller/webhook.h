@@ -22,15 +22,16 @@ base::Json webhookMessage(const kube::ObjectKey& schedule, const Notification& n
 
 class WebhookReconciler {
   public:
-    // `folder`: a mounted Secret with `url`, and with `ca.crt` for a private authority. It is read
-    // for each message, so a new URL needs no restart.
+    // `folder` is a mounted Secret with the file `url`, and `ca.crt` for a private certificate
+    // authority. The files are read for each message, so a new URL needs no restart.
     WebhookReconciler(kube::Client& client, std::string folder, EventSink events);
 
     runtime::Outcome reconcile(const kube::ObjectKey& key,
                                const runtime::ReconcileContext& context);
 
   private:
-    // Sends one message. The error omits the URL, because all readers of the schedule can see it.
+    // Sends one message. A returned error omits the webhook's URL, which is secret, because the
+    // error appears in an event that users of the ChaosSchedule can read.
     base::Status post(const base::Json& message, const std::stop_token& stop) const;
 
     kube::Client& client_;

@@ -1,10 +1,10 @@
-// An effect is a change that a fault makes and that must be reverted: a node mark, a node's power
-// or network, a pod that adds load, or a NetworkPolicy. effect.cpp has the table of kinds. A run
+// An effect is a change that a fault makes and that must be reverted, such as a cordoned or
+// powered-off node, a pod that adds load, or a NetworkPolicy. effect.cpp lists all kinds. A run
 // applies its effects in order, and undoes them in reverse order.
 //
 // apply() and undo() check the observed state before they return an action, so any process can
-// repeat them after a crash. Every affected object carries the run's deadline, so the sweep
-// (controller/sweep.h) can revert it without the run.
+// repeat them after a crash. Every affected object carries the run's deadline, so a periodic
+// cleanup (controller/sweep.h) can revert the effect even if the run is gone.
 #pragma once
 
 #include <optional>

@@ -25,7 +25,8 @@ const Injector* freezerOfRun(const topology::Pod* pod, const Scene& scene) {
     return last != nullptr && last->runUid == scene.run.uid ? last : nullptr;
 }
 
-// Returns the rest of the injector's log line that starts with `prefix`, or "" if there is none.
+// Returns the rest of the line that starts with `prefix` in the log of an injector (the ephemeral
+// container that freezes a pod). Returns "" if there is no such line.
 std::string injectorLine(const Injector& injector, const std::string& prefix) {
     std::istringstream lines(injector.log);
     for (std::string line; std::getline(lines, line);) {
@@ -36,8 +37,8 @@ std::string injectorLine(const Injector& injector, const std::string& prefix) {
     return "";
 }
 
-// Returns the user for a second injector, if the first one ran as the wrong user and logged the
-// right one. That happens when only the image names the target's user.
+// Returns the user as which to retry a freeze, if the first injector container ran as the wrong
+// user and logged the right one. That happens when only the image, not the pod spec, sets the user.
 std::optional<topology::ProcessUser> userForRetry(const topology::Pod& pod, const Injector& last) {
     std::istringstream words(injectorLine(last, freeze::kOtherUser));
     int64_t uid = 0;
@@ -50,7 +51,7 @@ std::optional<topology::ProcessUser> userForRetry(const topology::Pod& pod, cons
 }
 
 bool leftNothingStopped(const Injector& injector) {
-    constexpr int kCouldNotStart = 128;  // higher codes are deaths by a signal
+    constexpr int kCouldNotStart = 128;  // a higher exit code means that a signal killed it
     return injector.exitCode && *injector.exitCode <= kCouldNotStart;
 }
 
@@ -81,7 +82,7 @@ run::AddInjector injectorFor(const topology::Pod& pod, const Injector& wanted,
     if (wanted.user.gid) {
         security["runAsGroup"] = *wanted.user.gid;
     }
-    // Container names are unique in a pod, so the API server rejects a repeated request.
+    // A repeated request gives the same name, so the API server rejects it as a duplicate.
     const auto name = (wanted.thaws ? "chaos-thaw-" : "chaos-freeze-") +
                       std::to_string(target.ephemeralContainers);
     return {.pod = pod.name,
@@ -159,7 +160,8 @@ std::string whyNotFrozen(const run::Effect& effect, const Scene& scene) {
 bool injectorDied(const run::Effect& effect, const Scene& scene) {
     const auto* pod = podToFreeze(effect, scene);
     const auto* last = freezerOfRun(pod, scene);
-    // An injector also dies with its target's container, which the kubelet may report later.
+    // An injector (the container that freezes) also dies when the frozen container ends. The
+    // kubelet may report that end later, so wait for kKubeletLag before blaming the injector.
     return last != nullptr && last->exitCode && !leftNothingStopped(*last) && !pod->deletedAt &&
            last->containerId == pod->injection.containerId &&
            scene.seen.now > last->finishedAt + kKubeletLag;

@@ -15,10 +15,10 @@ inline constexpr const char* kEphemeralContainers = "ephemeralcontainers";
 std::optional<run::Action> applyFreeze(const run::Effect& effect, const Scene& scene);
 std::optional<run::Action> undoFreeze(const run::Effect& effect, const Scene& scene);
 std::string whyNotFrozen(const run::Effect& effect, const Scene& scene);
-// Whether the injector died while its target still runs, which leaves the fault's state unknown.
+// Whether the injector container died while its target still runs, and may have left it frozen.
 bool injectorDied(const run::Effect& effect, const Scene& scene);
 
-// Returns the pod's latest injector that freezes (not thaws), or null if there is none.
+// Returns the pod's latest ephemeral container that freezes (not thaws) it, or null if none does.
 const topology::Injector* lastFreezer(const topology::Pod& pod);
 // Returns the next action that thaws a pod (AddInjector, AwaitEffect or KillPod), or nullopt if
 // nothing is or will be frozen. `mayAdd` is false if the API server rejected the thawing container.

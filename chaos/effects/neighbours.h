@@ -1,7 +1,7 @@
-// Finds the neighbours of a fault: unrelated pods on the nodes whose power or network it cuts. A
-// driver affects every pod on a node, whether or not that pod has opted in to chaos. A run checks
-// for neighbours before its prediction, before it records its targets, and just before it calls the
-// driver. spec.safety.allowSharedNodes accepts them.
+// Finds the neighbours of a fault: unrelated pods on the nodes whose power or network it cuts. The
+// cut affects every pod on a node, whether or not that pod has opted in to chaos. A run checks for
+// neighbours before it predicts the fault's impact, before it records its targets, and just before
+// the cut. With spec.safety.allowSharedNodes, the run goes ahead despite neighbours.
 //
 // These pods are not neighbours: those of the experiment's application and run, finished pods, and
 // pods that every node has (DaemonSets and static pods). Other applications are neighbours even if
@@ -28,10 +28,11 @@ struct Objection {
 
 // Whether the effect disrupts every pod on a node.
 bool takesNode(const run::Effect& effect);
-// Whether the pods on the effect's node have been listed, as far as the API server allows.
+// Whether the pods on the effect's node have been listed, or the API server has refused the list.
 bool known(const run::Effect& effect, const run::Seen& seen);
 
-// Returns the neighbours as sorted "namespace/name", for the nodes whose pods are known.
+// Returns the unrelated pods on the affected nodes as sorted "namespace/name" strings. Nodes whose
+// pods have not been listed yet are skipped.
 std::vector<std::string> neighbours(const std::vector<run::Effect>& effects, const Scene& scene);
 std::optional<Objection> objection(const std::vector<run::Effect>& effects, const Scene& scene);
 

@@ -16,8 +16,8 @@ inline constexpr const char* kMarkLabel = "scalableapp.dev/chaos-fault";
 inline constexpr const char* kTaint = "scalableapp.dev/chaos";
 
 struct Mark {
-    std::string run;  // namespace/name
-    std::string uid;  // the run's UID
+    std::string run;  // the "namespace/name" of the run that marked the node
+    std::string uid;
     base::WallTime deadline;
     bool cordoned = false;  // the node was unschedulable before the fault
     bool power = false;     // the fault also powers the node off
@@ -26,8 +26,8 @@ struct Mark {
 };
 
 std::string write(const Mark& mark);
-// Returns the node's mark, or nullopt if it has none. An unreadable mark also gives nullopt, and
-// needs manual attention.
+// Parses the annotation that a fault has set on the node. Returns nullopt if there is none, or if
+// it is unreadable, in which case an administrator has to clean up the node.
 std::optional<Mark> markOf(const topology::Node& node);
 
 base::Json markPatch(const topology::Node& node, const Mark& mark);

@@ -1,5 +1,5 @@
-// CacheFlush: a pod empties the cache with the application's own login (ledger/flush.h). The run
-// then measures for spec.fault.durationSeconds while the cache fills again.
+// CacheFlush: a pod empties the cache, using the application's credentials (ledger/flush.h). The
+// run then measures for spec.fault.durationSeconds while the cache fills again.
 #include "chaos/faults/faults.h"
 #include "chaos/faults/plan.h"
 #include "chaos/faults/unreached.h"

@@ -1,5 +1,5 @@
-// Dependency: the run's requests go to a copy of a web pod (pods/twin.h), whose connections to one
-// server are delayed, silenced or reset. The application's own pods are not touched.
+// The fault `Dependency` delays, silences or resets the connections from a copy of a web pod
+// (pods/twin.h) to one server. The probe calls only that copy, so the real pods are untouched.
 #include <set>
 #include <utility>
 
@@ -40,8 +40,8 @@ std::string effectText(const api::ChaosDependency& dependency) {
     return dependency.effect == "Reset" ? "reset" : "silenced";
 }
 
-// Describes a port conflict between the relay and the application, or returns "". The relay starts
-// first, so the application could not listen on a port that the relay uses.
+// Describes a port conflict between the application and the fault's TCP relay in the same pod, or
+// returns "". The relay starts first, so the application could not listen on a port of the relay.
 std::string portConflict(const Scene& scene, const api::ChaosDependency& dependency) {
     const auto& app = scene.seen.app.value();
     std::set<int64_t> own{app.webPort};
@@ -109,7 +109,7 @@ class Dependency final : public Fault {
         return std::nullopt;
     }
 
-    // Returns only the twin. It represents every web pod, and the fault can make only it unready.
+    // Returns only the twin (the copy of a web pod), because the fault affects no other pod.
     std::vector<topology::Pod> subjects(const Scene& scene) const override {
         return scene.seen.twinPod ? std::vector{*scene.seen.twinPod} : std::vector<topology::Pod>();
     }
@@ -164,8 +164,8 @@ class Dependency final : public Fault {
         pod.places.clear();
     }
 
-    // The probe waits for the twin to be ready. It needs the twin's address, and would count failed
-    // requests during the twin's start as errors.
+    // Makes the probe wait until the twin (the copy of a web pod) is ready. The probe needs the
+    // twin's address, and would count failed requests during the twin's start as errors.
     std::optional<Refusal> unprepared(const Scene& scene) const override {
         const auto& seen = scene.seen;
         if (seen.twinPod && seen.twinPod->serving()) {
@@ -176,7 +176,8 @@ class Dependency final : public Fault {
                            (seen.twin.problem.empty() ? "" : ": " + seen.twin.problem)};
     }
 
-    // Allows two startup times, because the pods of a rollout start first, and then the twin.
+    // Returns the extra time to wait for the copy of a web pod. It is twice the startup time,
+    // because the pods of a rollout may have to start first.
     std::chrono::seconds preparation(const topology::App& app) const override {
         return std::chrono::seconds(2 * app.startupSeconds);
     }
@@ -212,8 +213,9 @@ class Dependency final : public Fault {
                    " passed the relay during the fault: choose a path or a journey that uses it. A "
                    "client that uses an IP address, Sentinel or a proxy bypasses the relay";
         }
-        // Relayed connections may belong to background work, so check that requests met the delay.
-        // Other effects allow no such check, because a quick fallback would look the same.
+        // The relayed connections may belong to background work, so check that the fault also
+        // affected a request. `delayedRequests` is set only for the effect Delay. With Silence or
+        // Reset, the application may fall back so quickly that no request shows the fault.
         const auto& all = run.status.measurements;
         if (all && all->delayedRequests == 0 && !requestsNoticed(*all) && !broken(run.status)) {
             const auto& dependency = run.spec.fault.dependency.value();
@@ -224,8 +226,8 @@ class Dependency final : public Fault {
         return "";
     }
 
-    // Fails the run if the twin became unready. The probe still reaches an unready twin, but a real
-    // Service would have had no pod left.
+    // Fails the run if the twin (the copy of a web pod) became unready. The probe's requests still
+    // reach the twin, but in a real outage all web pods would have left the Service.
     std::optional<Refusal> broken(const run::Status& status) const override {
         if (status.twinPodUid.empty() || status.readyLowest >= status.readyBefore) {
             return std::nullopt;
@@ -241,7 +243,9 @@ class Dependency final : public Fault {
                           const run::Status& status) const override {
         const auto& all = status.measurements.value();
         const auto dependency = spec.fault.dependency.value_or(api::ChaosDependency());
-        // Check the delay directly, because unusedWarning() would treat a short delay as noise.
+        // unusedWarning() warns that the requests may not use the server, unless they slowed down
+        // clearly. It can miss a short delay. So skip it if over 1 % of the requests took at least
+        // as long as the delay, while the 99th percentile before the fault was below the delay.
         const bool metTheDelay =
             100 * all.delayedRequests.value_or(0) > all.during.requests &&
             std::chrono::microseconds(all.before.p99Microseconds) < delayOf(dependency);

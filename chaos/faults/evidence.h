@@ -11,12 +11,13 @@ namespace chaos::faults {
 
 enum class Look { Apply, Wait };
 
-// Returns the evidence's target among `pods`, or null if it is not there.
+// Returns the pod among `pods` that `evidence` is about, or null if it is not there.
 const topology::Pod* podOf(const run::Evidence& evidence, const std::vector<topology::Pod>& pods);
 
-// Updates one target's evidence from `pods`, which were listed after the run saved its targets.
-// Returns Apply if the target still has to be deleted or evicted. A target that disappears before
-// the run sees its own delete counts as Missed, because something else may have removed it.
+// Updates the evidence for one target pod. `pods` must have been listed after the chaos run saved
+// its targets. Returns Apply if the pod still has to be deleted or evicted. If the pod disappears
+// before the API server confirms the run's deletion, something else may have removed it, so the
+// evidence becomes Hit::Missed.
 Look look(run::Evidence& evidence, const std::vector<topology::Pod>& pods, base::WallTime intentAt,
           base::WallTime now);
 

@@ -9,8 +9,8 @@
 namespace chaos::faults {
 namespace {
 
-// Whether an unchanged rate would put so many of the events into the later period in less than one
-// of 100 runs, by the Chernoff bound. `share` is that period's part of all requests.
+// Whether a count, such as of errors, rose from `earlier` to `later` by more than chance explains
+// (probability under 1%, Chernoff bound). `share` is the later period's fraction of all requests.
 bool exceedsChance(int64_t earlier, int64_t later, double share) {
     constexpr double kOdds = 100;
     const auto surprise = [all = static_cast<double>(earlier + later)](int64_t count, double part) {
@@ -122,7 +122,9 @@ class External final : public Fault {
                    " stayed ready: cause the fault while the run is in the phase Observing, and "
                    "keep it until Kubernetes has noticed, which can take a minute";
         }
-        // Pods that an autoscaler removed do not come back, and the tier counts as recovered.
+        // A fault lowers the number of ready pods for a while, but an autoscaler lowers it for
+        // good. After recovery (`wholeAt`), a dip therefore counts only if it is below the final
+        // number too.
         const auto full =
             status.wholeAt ? std::min(status.readyBefore, status.readyAtEnd) : status.readyBefore;
         if (status.readyLowest < full || status.failoverAt || !status.newTemplateHash.empty() ||

@@ -26,8 +26,9 @@ std::string whyNotFreezable(const topology::Pod& pod, base::WallTime now) {
     return effects::nextThawStep(pod, now, true) ? "is still frozen by an earlier run" : "";
 }
 
-// A primary that hangs is replaced at most once in ten minutes. Until then, a second hang would
-// stop all writes for as long as it lasts.
+// Whether `target` is a PostgreSQL primary that would not be replaced if it hung. A cluster
+// replaces a hung primary at most once in ten minutes, and `steppedDown` lists the recent cases.
+// Freezing the new primary within that time would stop all writes until the freeze ends.
 bool primaryCannotStepDown(const Scene& scene, const run::Target& target) {
     const auto& app = scene.seen.app;
     const auto set = target.name.substr(0, target.name.rfind('-'));
@@ -92,7 +93,8 @@ class ProcessFreeze final : public Fault {
         }
         auto out = planOf(scene, choose(from, static_cast<size_t>(target.count), seed));
         out.driver = type();
-        out.prediction.errorPercent = 100;  // the rate depends on how soon the pod is removed
+        // 100 stands for unknown: the error rate depends on how soon the pod stops getting traffic.
+        out.prediction.errorPercent = 100;
         if (scene.run.spec.fault.percent.value_or(100) < 100) {
             out.prediction.failover.reset();
             out.prediction.message.insert(0, "if the slow pods are taken out, ");

@@ -1,5 +1,6 @@
-// LoadRamp: a second load pod adds requests in steps, and stops by itself after the first step that
-// exceeds a bound (probe/ramp.h). The run records the rate that held and the tier that gave way.
+// LoadRamp: a second load pod adds requests in steps, and stops after the first step that exceeds
+// the latency or error limit (probe/ramp.h). The run records the highest sustained rate, and the
+// tier that was overloaded first.
 #include "chaos/faults/faults.h"
 #include "chaos/faults/plan.h"
 #include "chaos/faults/strain.h"
@@ -53,7 +54,7 @@ class LoadRamp final : public Fault {
         auto plan = planOf(scene, {});
         plan.effects.push_back(
             {effects::kLoadPod, probes::stepName(scene.run.name), "", {}, {}, {}});
-        plan.prediction.errorPercent = 100;  // the ramp looks for the rate at which requests fail
+        plan.prediction.errorPercent = 100;  // any error rate is expected: the ramp provokes errors
         plan.prediction.message = "web " + std::to_string(spec.load.requestsPerSecond) +
                                   " -> at most " +
                                   std::to_string(rateOfStep(spec, spec.fault.ramp->steps)) +

@@ -1,5 +1,5 @@
 // Planning helpers that faults share. They choose the target pods, predict the remaining capacity,
-// and check the plan against the blast radius (checkCaps) and the tiers' minimums (checkCapacity).
+// and check that the plan hits few enough pods (checkCaps) and leaves enough (checkCapacity).
 #pragma once
 
 #include <string>
@@ -24,29 +24,29 @@ run::Target targetOf(const topology::Pod& pod);
 // Returns the pods of the tier that spec.target names.
 std::vector<topology::Pod> tierPods(const Scene& scene);
 
-// Returns a plan that predicts the ready pods left without the targets, for each tier and for each
-// zone of the tier that spec.target names.
+// Returns a plan for `targets`. The plan predicts how many ready pods remain in each tier, and in
+// each zone of the tier that spec.target names.
 Plan planOf(const Scene& scene, std::vector<run::Target> targets);
 
-// These return the highest percentage of requests that the targets served, which fail until the
-// loss is detected. shareInZone() is for the clients of the worst zone, because a Service may keep
-// clients in their zone. shareOfAll() is for all clients, summed over the tiers.
+// These estimate the percentage of requests that fail until the loss of the targets is detected.
+// shareInZone() covers the clients of the worst-hit zone, because a Service may keep clients in
+// their zone. shareOfAll() covers all clients, and adds up the losses of all tiers.
 int64_t shareInZone(const Plan& plan);
 int64_t shareOfAll(const Plan& plan);
 
-// Sums the prediction over all tiers, in total and by zone, for faults that hit every tier.
+// Makes the plan's predicted pod counts cover all tiers, for faults that hit every tier.
 void overWholeApp(Plan& plan, const Scene& scene);
 std::optional<int64_t> wantedByWholeApp(const Scene& scene);
 
-// These functions refuse a plan. A plan that is already refused keeps its first refusal.
+// refuse() marks a plan as refused, keeping the first reason. The two checks call it on failure.
 void refuse(Plan& plan, const std::string& reason, const std::string& message);
 void checkCaps(Plan& plan, const Scene& scene, int64_t pods);
 void checkCapacity(Plan& plan, const Scene& scene);
 
-// Returns the nodes of a zone.
 std::vector<topology::Node> nodesIn(const Scene& scene, const std::string& zone);
-// Adds a mark for each node to the plan, and the effect `lost` (kNodePower or kNodeCable) unless it
-// is null. Refuses the plan if a node is under another fault, or if known neighbours would be hit.
+// Plans to cordon and taint each node. `lost` is what the node also loses: its power (kNodePower),
+// its network (kNodeCable), or nothing (null). Refuses the plan if a node is under another fault,
+// or if the fault would hit unrelated pods without permission (effects/neighbours.h).
 void markNodes(Plan& plan, const Scene& scene, const std::vector<topology::Node>& nodes,
                const char* lost);
 
@@ -54,12 +54,12 @@ void markNodes(Plan& plan, const Scene& scene, const std::vector<topology::Node>
 // spec.target, and targets all of the application's pods on them. `lost` is as for markNodes().
 Plan planOfNodes(const Scene& scene, uint64_t seed, const char* lost);
 
-// These return a refusal if this process may not change nodes, or has no power driver.
+// These return a refusal if this process may not change nodes, or cannot switch their power.
 std::optional<Refusal> needsNodes(const run::Site& site);
 std::optional<Refusal> needsPower(const run::Site& site);
 
 // Returns a message that begins with `what` if neither readiness probes nor clients noticed the
-// fault, so that only the driver's word supports it. Otherwise returns "".
+// fault, or else "". A command that cuts a node's power or network can succeed without any effect.
 std::string whyUnnoticed(const run::Run& run, const std::string& what);
 
 std::string quoted(const std::string& text);

@@ -107,7 +107,8 @@ class QueueBurst final : public Fault {
         return "";
     }
 
-    // Warns if the workers rejected most messages, which is much faster than processing them.
+    // Returns a warning if the workers rejected most messages. Rejecting is much faster than
+    // processing, so the measured time to clear the backlog would be too short.
     std::string unreached(const api::ChaosExperimentSpec&,
                           const run::Status& status) const override {
         const auto queue = status.burst ? status.burst->queue : std::nullopt;

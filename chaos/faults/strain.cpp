@@ -9,27 +9,26 @@ using run::Strain;
 using run::StrainKind;
 
 constexpr int64_t kSaturatedPercent = 90;
-// metrics-server samples every 15 s by default, and each node at another moment.
+// The precision of CPU readings. By default metrics-server samples each node once in 15 s.
 constexpr std::chrono::seconds kCpuSampleInterval{15};
 // Pod timestamps have whole seconds, and come from the clocks of different nodes.
 constexpr std::chrono::seconds kPodTimePrecision{2};
-// An unready pod extends its strain only this often, because each change is a status write.
+// An overload's recorded end time is moved only in steps of at least this, to limit status writes.
 constexpr std::chrono::seconds kExtendEvery{2};
 
 std::chrono::seconds precisionOf(const Strain& strain) {
     return strain.kind == StrainKind::CPULimit ? kCpuSampleInterval : kPodTimePrecision;
 }
 
-// Returns the tier with this label, or null for workers. Workers serve no requests, and may be busy
-// at any request rate.
+// Returns the tier with this label, or null for workers. Workers serve no requests, so a busy
+// worker does not show that the request rate is too high.
 const topology::Tier* requestTier(const std::string& label) {
     return label == "workers" ? nullptr : topology::tierLabelled(label);
 }
 
 void addStrain(Strain strain, std::vector<Strain>& strains) {
     for (auto& known : strains) {
-        // Extend a recent strain. After a longer pause the tier had recovered, so the strain is
-        // new.
+        // Extend a recent overload record of the same kind. After a longer pause, add a new one.
         if (known.tier == strain.tier && known.kind == strain.kind &&
             strain.from <= known.to + 2 * precisionOf(strain)) {
             if (strain.to >= known.to + kExtendEvery) {
@@ -48,7 +47,7 @@ void addStrain(Strain strain, std::vector<Strain>& strains) {
 void noteStrains(const run::Seen& seen, base::WallTime since, std::vector<Strain>& strains) {
     for (const auto& pod : seen.pods) {
         const auto* tier = requestTier(pod.tier);
-        // Pods that an autoscaler adds or removes are unready without being overloaded.
+        // Skip new and deleted pods. Autoscaling leaves such pods unready even without overload.
         if (tier == nullptr || pod.deletedAt || !pod.createdAt || *pod.createdAt > since) {
             continue;
         }

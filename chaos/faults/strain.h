@@ -8,15 +8,16 @@
 
 namespace chaos::faults {
 
-// Adds the strains that began after `since`, and extends ongoing ones. Call it at every poll.
+// Adds signs of overload that began after `since`, and extends ongoing ones. Call it at every poll.
 void noteStrains(const run::Seen& seen, base::WallTime since, std::vector<run::Strain>& strains);
 
 struct FirstTier {
-    std::string tier;  // run::kUnknownTier if the evidence does not single one out
+    std::string tier;  // the tier overloaded first; run::kUnknownTier if that is unclear
     std::string evidence;
 };
 
-// Returns the first overloaded tier in the ramp step [from, to], which exceeded a bound.
+// Returns the tier that was overloaded first in the failed step of a load ramp. That step lasted
+// from `from` to `to`.
 FirstTier firstToGiveWay(const run::RampResult& ramp, base::WallTime from, base::WallTime to);
 
 }  // namespace chaos::faults

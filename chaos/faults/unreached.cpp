@@ -37,8 +37,9 @@ std::vector<std::string> requestedPaths(const api::ChaosLoad& load) {
     return out;
 }
 
-// Warns if the edge caches hid failures of their origin, which is the first view. Retries can
-// explain a few failures at the origin, but not many.
+// Warns if all requests through the edge caches succeeded, while direct requests to the origin
+// behind them (`views.front()`) failed. If at most 1 in 20 failed, there is no warning, because
+// retries alone can hide that few failures.
 std::string hiddenByEdgesWarning(const run::Status& status) {
     constexpr int64_t kFewOneIn = 20;
     const auto& all = status.measurements.value();

@@ -1,4 +1,5 @@
-// Checks whether a run's load reached its fault. If it did not, a good verdict says little.
+// Checks whether a run's requests used the part that its fault disturbed. If they did not, a good
+// verdict says little.
 #pragma once
 
 #include <cstdint>
@@ -9,14 +10,15 @@
 
 namespace chaos::faults {
 
-// Returns the tiers that receive the run's requests. The servers that the application uses to
-// answer them are unknown.
+// Returns the tiers that the run's HTTP requests are sent to. Backends such as the database are not
+// included, because the run cannot know which of them the application uses.
 std::vector<std::string> requestTiers(const Scene& scene, const std::vector<run::Target>& targets);
 
 // Returns the tiers that are predicted to lose a pod.
 std::vector<std::string> tiersHit(const run::Status& status);
 
-// Whether something was more than twice as frequent during the fault as in the steady state.
+// Whether an outcome such as a failure became more than twice as frequent per request during the
+// fault. `before` and `during` are its counts.
 bool isMoreFrequent(int64_t before, int64_t during, const run::Measurements& all);
 
 // Whether the requests failed more often, or were slower, than in the steady state.

@@ -35,8 +35,8 @@ void addJourneyCaveats(const api::ChaosExperimentSpec& spec, const run::Measurem
     }
 }
 
-// Whether all sessions may have been on a pod that was not replaced. With SourceIPHash, the probe
-// counts as one client, so all of its sessions are on one pod.
+// Whether all of the run's login sessions may have been on a web pod that was not replaced. With
+// SourceIPHash, all test requests count as one client's, and so go to one pod.
 bool mayHaveSparedSessions(const api::ChaosExperimentSpec& spec, const run::Status& status,
                            const topology::App& app) {
     const auto deleted = std::ranges::count_if(status.podChanges, [](const run::PodChange& pod) {
@@ -93,7 +93,8 @@ std::string unreachedCaveat(const api::ChaosExperimentSpec& spec, const run::Sta
         showedSomething) {
         return "";
     }
-    // Requests never wait for a worker, but a closing check that counts jobs does test the worker.
+    // Test requests never wait for a worker, so they cannot show a fault in the workers. The
+    // closing check after the load can, by comparing job counts. If it did, no caveat is needed.
     const bool countsJobs = spec.target.tier == "Workers" && status.recovery &&
                             status.recovery->closing && !status.recovery->closing->counts.empty();
     return countsJobs ? "" : fault->unreached(spec, status);

@@ -8,7 +8,8 @@
 
 namespace chaos::findings {
 
-// Returns a caveat if the load may never have reached the fault. `fault` is null in a control run.
+// Returns a caveat if the test requests may never have used the part that the fault broke. `fault`
+// is null in a control run, which injects no fault.
 std::string unreachedCaveat(const api::ChaosExperimentSpec& spec, const run::Status& status,
                             const faults::Fault* fault);
 

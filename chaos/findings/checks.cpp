@@ -16,8 +16,9 @@ bool onlyReplacedWebPods(const Observation& seen) {
     const bool replaced = std::ranges::any_of(changes, [](const run::PodChange& pod) {
         return pod.worker.empty() && (pod.deletedAt || pod.readyAt);
     });
-    // Replaced web pods alone are not enough: a node or zone fault also removes proxies, and an
-    // autoscaler may act in any run.
+    // The fault must also have targeted the web tier, or have rolled out new web pods. `replaced`
+    // is not enough: an autoscaler can replace web pods, and a node or zone fault also hits
+    // proxies.
     const bool isOfWebPods = seen.fault.reach() == faults::Reach::TargetTier
                                  ? seen.spec.target.tier == "Web"
                                  : !seen.status.newTemplateHash.empty();
@@ -44,7 +45,7 @@ std::vector<NewPod> newWebPods(const Observation& seen) {
             }
         }
         added.aloneFrom = std::max(added.readyAt, lastGone.value_or(added.readyAt));
-        // A terminating pod gets no new requests, so its capacity is missing from its deletion on.
+        // A deleted pod gets no new requests, so its capacity is missing from that moment.
         added.missingFrom = lastDeleted.value_or(added.readyAt);
         out.push_back(std::move(added));
     }

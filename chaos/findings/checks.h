@@ -1,4 +1,4 @@
-// The checks for weaknesses, and their shared helpers. Internal to findings/.
+// The checks that look for an application's weaknesses in a chaos run. Internal to findings/.
 #pragma once
 
 #include <cstdint>
@@ -40,13 +40,13 @@ struct NewPod {
     base::WallTime readyAt;
     // When the pods that this pod replaces had stopped. Earlier errors may come from those pods.
     base::WallTime aloneFrom;
-    base::WallTime missingFrom;  // from here until `readyAt` the other pods had all the load
+    base::WallTime missingFrom;  // when the old pod was deleted, leaving its load to the others
 };
-// Returns the new web pods, or none unless onlyReplacedWebPods() holds.
+// Returns the new web pods. The result is empty if onlyReplacedWebPods() is false.
 std::vector<NewPod> newWebPods(const Observation& seen);
 
-// Returns the public series and those of the views that go directly to web pods. A series without a
-// header is omitted.
+// Returns the HTTP probe's results for the public Service and for addresses that lead directly to
+// web pods. A series is omitted if it lacks its `header`, which holds its start time.
 std::vector<const probe::Series*> seriesOfWebPods(const Observation& seen);
 
 int64_t countOf(const probes::Window& window, probe::Outcome outcome);

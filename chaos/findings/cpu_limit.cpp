@@ -10,8 +10,9 @@ std::string cpuLimit(const Observation& seen) {
     if (!ramp || ramp->steps.empty()) {
         return "";
     }
-    // Accept a CPU strain at any time. A throttled pod often fails its health check before the
-    // metrics show the cause.
+    // `firstTier` is the tier that was overloaded first. Its CPU limit counts even if it was
+    // reported later in the ramp: a throttled pod often fails its health check before metrics show
+    // the limit.
     const auto strain = std::ranges::find_if(ramp->strains, [&](const run::Strain& one) {
         return one.kind == run::StrainKind::CPULimit && one.tier == ramp->firstTier;
     });

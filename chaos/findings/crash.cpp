@@ -1,4 +1,4 @@
-// Detects a web pod or a worker that crashes while a server is unavailable.
+// Detects a web pod or a worker that crashes while a server, such as the database, is unavailable.
 
 #include "chaos/findings/checks.h"
 #include "chaos/model/programs.h"

@@ -8,7 +8,7 @@
 namespace chaos::findings {
 namespace {
 
-// How far to look back before a pod's stop, because a request counts in the second it began.
+// A cut-off request is recorded at its start time, so the search begins this long before a stop.
 constexpr std::chrono::seconds kLongestRequest{11};
 
 }  // namespace
@@ -34,7 +34,7 @@ std::string requestsCutOffAtStop(const Observation& seen) {
         return tallyOf(probes::over(seen.series, begin, end), probe::kCutOff);
     };
     const auto atStops = cutOff(from, to);
-    // Connections that break at other times too have another cause.
+    // If connections also broke while no pod was stopping, the stops are not the cause.
     const auto otherwise = cutOff(seen.series.header->startedAt, from) +
                            cutOff(to, seen.status.observedUntil.value_or(to));
     if (atStops == 0 || otherwise > 0) {

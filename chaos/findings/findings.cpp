@@ -16,8 +16,8 @@ struct Check {
     const char* remedy;
 };
 
-// Whether a check depends on response or recovery times. Those times are meaningless while the
-// machines are so short of CPU that the run's own observers stall.
+// Whether a check depends on response or recovery times. Such a check is skipped if the probe or
+// the controller stalled, for example for lack of CPU, because the measured times are then wrong.
 bool restsOnTiming(const Check& check) {
     constexpr std::array kOfTiming{
         clientDoesNotReconnect, workerDoesNotReconnect, stuckUntilRestarted,

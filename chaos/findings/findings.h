@@ -17,13 +17,13 @@ struct Observation {
     const run::Status& status;  // must have `intentAt`, `observedUntil` and `measurements`
     const faults::Fault& fault;
     const topology::App& app;
-    const probe::Series& series;  // has no header if the probe's data cannot be trusted
+    const probe::Series& series;  // `header` is unset if the measurements cannot be trusted
 };
 
 // Returns `known` plus the new findings of all checks, the most severe first.
 std::vector<run::Finding> withNewFindings(std::vector<run::Finding> known, const Observation& seen);
 
-// Returns a finding's rank, where lower is more severe. An unknown reason ranks last.
+// Returns a finding's position in the order of severity, most severe first. Unknown ones come last.
 size_t rankOf(std::string_view reason);
 
 }  // namespace chaos::findings

@@ -1,5 +1,5 @@
-// Detects a health check that fails while a server is unavailable, and so makes every web pod
-// unready.
+// Detects a health check that depends on a server such as the database, so that an outage of that
+// server makes every web pod unready.
 #include <algorithm>
 
 #include "chaos/findings/checks.h"
@@ -8,8 +8,8 @@
 namespace chaos::findings {
 namespace {
 
-// The time within which pods must turn unready for this finding: twice what the default readiness
-// probe needs. Pods that fail later were overloaded.
+// The health check is blamed only if the pods turn unready within this time of the fault's start.
+// It is twice what the default readiness probe needs. A later failure suggests overload instead.
 constexpr std::chrono::seconds kUnreadyWithin{25};
 
 }  // namespace
@@ -24,19 +24,21 @@ std::string healthCheckNeedsServer(const Observation& seen) {
     };
     const auto unready =
         count([](const run::PodChange& pod) { return pod.unreadyAt && !run::hasCrashed(pod); });
-    // Requests that hang can occupy every thread, whatever the health check does.
+    // Report nothing if requests hung for lack of a timeout. They can occupy every thread, so that
+    // even a correct health check fails.
     if (servers.empty() || unready == 0 || !missingTimeout(seen).empty()) {
         return "";
     }
     if (!status.twinPodUid.empty()) {
-        // A slow server overloads a single pod in the same way.
+        // A Dependency fault hits only one extra web pod (the twin). Report nothing if it delays
+        // the connections, because that can overload the pod and so fail a correct health check.
         const bool isSlow =
             seen.spec.fault.dependency && seen.spec.fault.dependency->effect == "Delay";
         return isSlow ? ""
                       : "a copy of a web pod failed its health check while it could not reach " +
                             servers;
     }
-    // A node that is short of CPU makes some pods unready, but not all of them.
+    // Require that all web pods failed. A node that is short of CPU makes only some unready.
     const auto deleted = count([](const run::PodChange& pod) { return pod.deletedAt.has_value(); });
     const bool anyFailedLate = std::ranges::any_of(status.podChanges, [&](const auto& pod) {
         return pod.worker.empty() && status.intentAt &&

@@ -1,5 +1,5 @@
-// Detects jobs that are lost or done twice, by comparing the closing check's counts with the
-// journeys.
+// Detects background jobs that are lost or done twice. After the load, the application's job
+// counters are compared with the number of simulated user journeys that should have raised them.
 #include <algorithm>
 
 #include "chaos/findings/checks.h"
@@ -8,7 +8,8 @@
 namespace chaos::findings {
 namespace {
 
-// How long a count must be unchanged before jobs count as lost. Slow workers keep raising it.
+// Slow workers may still raise a job counter, so jobs count as lost only once it has been unchanged
+// for this long.
 constexpr std::chrono::seconds kCountStoodFor{8};
 
 const run::Closing* failedClosing(const Observation& seen) {
@@ -19,7 +20,8 @@ const run::Closing* failedClosing(const Observation& seen) {
                : nullptr;
 }
 
-// Whether missing jobs may still be queued for a worker that lost its server, and so are not lost.
+// Whether the missing jobs might still be queued rather than lost, because the fault cut the
+// workers off from a server such as the database.
 bool jobsMayStillWait(const Observation& seen) {
     const auto& status = seen.status;
     const bool replaced =

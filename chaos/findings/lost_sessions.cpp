@@ -16,8 +16,8 @@ std::string sessionsDieWithPod(const Observation& seen) {
     const auto window =
         probes::over(seen.series, *status.intentAt - run::kClocksApart, *status.observedUntil);
     const auto lost = tallyOf(window, probe::kLostSessions);
-    // Rule out a pod that rejects all requests, which would also reject new sessions. Allow a few
-    // such rejections, because sessions may have begun on the old pod just before it stopped.
+    // `others` counts the remaining rejected requests. A few are normal: their sessions began on
+    // the old pod just before it stopped. Many suggest that a pod rejects even new sessions.
     const auto others = countOf(window, probe::Outcome::Status4xx) +
                         countOf(window, probe::Outcome::Unexpected) - lost;
     if (lost == 0 || others > lost + 2) {

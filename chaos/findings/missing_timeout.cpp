@@ -26,15 +26,15 @@ std::string missingTimeout(const Observation& seen) {
     if (!appliedAt || !revertedAt) {
         return "";
     }
-    // Skip the fault's last seconds. A request counts in the second in which it began, and the
-    // fault may end before the request times out.
+    // Skip the fault's first seconds, in which a circuit breaker may still be opening. Also skip
+    // its last seconds, because a request that begins then may outlast the fault and not time out.
     const auto from = *appliedAt + kBreakerOpensWithin;
     const auto to = *revertedAt - run::kClocksApart - kLastSecondsOfSilence;
     const auto window = probes::over(seen.series, from, to);
     const auto usual = run::usualIn(seen.series, seen.status);
     const auto timeouts = countOf(window, probe::Outcome::Timeout);
-    // Require timeouts in most seconds. A circuit breaker's trial requests time out only now and
-    // then.
+    // At least two thirds of the seconds must have timeouts. Fewer may be just the trial requests
+    // of a working circuit breaker.
     const auto secondsWithTimeouts = std::ranges::count_if(
         probes::eachSecond(seen.series, from, to),
         [](const auto& one) { return countOf(one, probe::Outcome::Timeout) > 0; });

@@ -1,5 +1,5 @@
-// Detects pods that stay broken after their servers are back, and work again once they are
-// replaced.
+// Detects application pods that stay broken after a server such as the database is back, and that
+// work again once they are replaced.
 #include <algorithm>
 
 #include "chaos/findings/checks.h"
@@ -44,7 +44,9 @@ std::string clientDoesNotReconnect(const Observation& seen) {
     if (servers.empty() || !recovery) {
         return "";
     }
-    // A twin is not replaced, but the application's own pods show that the server works.
+    // The usual evidence is that replacing a broken pod cures it. But a Dependency fault disturbs
+    // only an extra web pod (the twin), which is never replaced. There it is enough that the twin
+    // stays broken, because the other web pods show that the server works.
     if (!seen.status.twinPodUid.empty() && !recovery->harm.empty() && recovery->since &&
         seen.status.observedUntil >= *recovery->since + kLongestBackOff && !anyCrashed(seen, "")) {
         return "in a copy of a web pod, " + recovery->harm.front().message + " " +

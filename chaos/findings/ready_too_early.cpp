@@ -12,8 +12,8 @@ namespace {
 constexpr std::chrono::seconds kFirstSecondsOfErrors{8};
 constexpr int64_t kFewestErrorSeconds = 3;
 
-// Counts error responses, except 429 and those that the removed pod explains: a proxy's 502 and
-// 504, and lost sessions.
+// Counts the error responses that a new pod may have caused, which excludes 429 (rate limiting). A
+// proxy's 502 and 504 and lost login sessions are excluded too: losing the old pod causes those.
 int64_t errorResponsesIn(const probes::Window& window) {
     using enum probe::Outcome;
     int64_t out = countOf(window, Status5xx) + countOf(window, Status4xx) +
@@ -43,7 +43,7 @@ bool wasOverloaded(const Observation& seen, base::WallTime from, base::WallTime 
 }  // namespace
 
 std::string readyTooEarly(const Observation& seen) {
-    // Errors that never end are not caused by a pod's startup.
+    // If the application never recovered, a pod's startup does not explain the errors.
     const auto& recovery = seen.status.recovery;
     if (!recovery || !recovery->since || !recovery->harm.empty()) {
         return "";
@@ -56,8 +56,7 @@ std::string readyTooEarly(const Observation& seen) {
             const auto from = pod.aloneFrom + std::chrono::seconds(1);
             const auto window = probes::over(*series, from, from + kFirstSecondsOfErrors);
             const auto usual = run::usualIn(*series, seen.status);
-            // Errors that began before the pod was ready mean that the remaining pods were
-            // overloaded.
+            // Errors that began before the new pod was ready come from overload of the other pods.
             const bool beganEarlier =
                 secondsWithErrors(*series, pod.missingFrom + run::kClocksApart,
                                   pod.readyAt - run::kClocksApart) > 1;

@@ -12,8 +12,8 @@ namespace {
 constexpr std::chrono::seconds kFirstSecondsOfPod{15};
 constexpr std::chrono::seconds kOnsetWithin{7};
 constexpr int64_t kFewestSlowSeconds = 6;
-// A slow request takes at least this multiple of the usual median. The latency of a healthy site on
-// a busy node varies by less.
+// A request counts as slow only if it takes at least this multiple of the usual median. The latency
+// of a healthy site on a busy node varies by less.
 constexpr int kLeastTimesTheMedian = 4;
 
 // Counts slow requests in latency bands that start at 0.5, 1, 2, 4 and 8 s, plus one for timeouts.
@@ -44,7 +44,8 @@ int64_t unusuallySlow(const probes::Window& window, const probes::Window& usual,
     const auto before = slowBandsOf(usual, usual, withTimeouts);
     int64_t out = 0;
     for (size_t band = 0; band < now.size(); ++band) {
-        // Include the band below, because a little noise moves a page across the edge of its band.
+        // `near` counts the usual requests in this latency band and in the next faster one, because
+        // noise can push a request from that band into this one.
         const auto near = before.at(band) + (band > 0 ? before.at(band - 1) : 0);
         const auto allowed =
             near == 0 ? 0 : 1 + 2 * near * window.sent / std::max<int64_t>(1, usual.sent);
@@ -53,8 +54,8 @@ int64_t unusuallySlow(const probes::Window& window, const probes::Window& usual,
     return out;
 }
 
-// Whether the fastest requests kept their usual latency. This rules out a node that is short of CPU
-// and a slow server, which make every pod slower.
+// Whether the fastest quarter of the requests kept their usual latency. If not, the new pod is not
+// to blame: something slows every pod, such as a lack of CPU or a slow backend server.
 bool someStayedQuick(const probes::Window& window, const probes::Window& usual) {
     constexpr double kQuartile = 0.25;
     constexpr std::chrono::milliseconds kNoise{20};
@@ -62,8 +63,8 @@ bool someStayedQuick(const probes::Window& window, const probes::Window& usual) 
            window.latency.quantile(kQuartile) <= 2 * usual.latency.quantile(kQuartile) + kNoise;
 }
 
-// Whether requests were already slow just before `to`. Requests that piled up while the pod was
-// missing are still slow when it becomes ready.
+// Whether requests were already slow just before `to`, when a new pod became ready. Requests that
+// piled up while the pod was missing stay slow for a while, which is not the new pod's fault.
 bool hadBacklog(const probe::Series& series, const probes::Window& usual, base::WallTime from,
                 base::WallTime to) {
     return std::ranges::count_if(
@@ -77,8 +78,8 @@ std::string slowWhenNew(const Observation& seen) {
     for (const auto& pod : newWebPods(seen)) {
         for (const auto* series : seriesOfWebPods(seen)) {
             const auto usual = run::usualIn(*series, seen.status);
-            // Ignore timeouts in views, because a view keeps sending to the addresses of deleted
-            // pods.
+            // Count timeouts only at the public Service. At the other addresses, the probe keeps
+            // sending to deleted pods.
             const bool withTimeouts = series == &seen.series;
             const auto slowSeconds = [&](base::WallTime from, base::WallTime to) {
                 return std::ranges::count_if(

@@ -8,7 +8,7 @@
 namespace chaos::findings {
 namespace {
 
-// The uncertainty of the flush time. The run sees the flush only after its pod has ended.
+// The uncertainty of the cache flush's time, which is recorded only when the flushing pod ends.
 constexpr std::chrono::seconds kFlushSeenWithin{5};
 constexpr int64_t kFewestPiledUp = 3;
 
@@ -29,7 +29,8 @@ std::string cacheStampede(const Observation& seen) {
     const auto all = probes::over(seen.series, from, *status.observedUntil);
     const auto usual = run::usualIn(seen.series, status);
     const auto piledUp = tallyOf(all, probe::kPiledUp);
-    // Timeouts count too. If all rebuilds are very slow, requests time out before any is overtaken.
+    // A request has piled up if it still waits while later ones are served. Timeouts count too: if
+    // rebuilding the cache entry is very slow, requests time out before any later one is served.
     const bool beganWithFlush = tallyOf(first, probe::kPiledUp) > 0 ||
                                 countOf(first, probe::Outcome::Timeout) >= kFewestPiledUp;
     if (!beganWithFlush || piledUp < kFewestPiledUp ||

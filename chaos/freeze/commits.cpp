@@ -15,8 +15,8 @@ using std::chrono::milliseconds;
 constexpr const char* kEmptyCommit =
     "SELECT pg_logical_emit_message(true, 'scalableapp-chaos', '')";
 
-// Whether the session's last query has ended. Never blocks for longer than `limit`, because the
-// injector has to meet its deadline.
+// Whether the session's last query ends within `limit`. It never blocks for longer, because this
+// process has to end the fault on time.
 bool queryEnds(PGconn* session, milliseconds limit, int* rows = nullptr) {
     return holdsWithin(limit, [&] {
         while (PQconsumeInput(session) == 1) {
@@ -103,14 +103,14 @@ bool CommitStall::tryToStall(Stopper& stopper) {
 
 base::Status CommitStall::stall(Stopper& stopper) {
     if (verified_ && readProcess(PQbackendPID(holder_.get())).stopped()) {
-        // The stall still holds, unless the witness's commit has completed. A server shutdown also
-        // ends the witness's query, but that would not make a hung disk recover.
+        // Commits are still stalled if the test commit on the connection `witness_` is blocked. A
+        // lost connection counts too: a PostgreSQL shutdown would not cure a hung disk.
         if (!queryEnds(witness_.get(), milliseconds(0)) ||
             PQstatus(witness_.get()) != CONNECTION_OK) {
             return {};
         }
     }
-    // The attempt can fail, because another backend may flush the holder's commit with its own.
+    // This can fail: another backend may flush `holder_`'s commit before `holder_` takes the lock.
     if (tryToStall(stopper)) {
         return {};
     }

@@ -1,7 +1,7 @@
 // Stalls the commits of a PostgreSQL primary as a hung disk does, while reads go on.
 //
-// With commit_delay, a backend sleeps while it holds the lock that every WAL flush needs. The
-// injector's own backend is stopped in that sleep. It changes no table.
+// With commit_delay, a committing backend sleeps while it holds the lock that every WAL flush
+// needs. This class sends a commit that changes no table, and freezes its backend in that sleep.
 #pragma once
 
 #include <memory>

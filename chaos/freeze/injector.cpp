@@ -39,7 +39,7 @@ bool isWanted(const Process& process, const InjectorOptions& options) {
         return program == "postgres";
     }
     if (options.server == "pgbouncer") {
-        return mentions("pgbouncer.ini ");  // PgBouncer's program name is the bundled ld.so
+        return mentions("pgbouncer.ini ");  // its program name is that of the loader, ld.so
     }
     if (options.server == "redis") {
         return program == "redis-server" || program == "valkey-server";
@@ -52,7 +52,7 @@ bool isWanted(const Process& process, const InjectorOptions& options) {
 
 std::vector<Process> findTargets(const InjectorOptions& options) {
     static const std::set<std::string> kInits{"tini", "dumb-init", "docker-init", "catatonit"};
-    // With shareProcessNamespace, the sidecars are visible too.
+    // If the pod has shareProcessNamespace, PID 1 is "pause", and sidecars' processes are visible.
     const bool shared = readProcess(1).program() == "pause";
     auto out = otherProcesses();
     std::erase_if(out, [&](const Process& process) {
@@ -62,7 +62,8 @@ std::vector<Process> findTargets(const InjectorOptions& options) {
         if (process.pid == 1) {
             return shared || kInits.contains(process.program());
         }
-        // A process without a parent in this container is an exec probe or a debugging session.
+        // With a shared PID namespace, skip the processes of other containers. Without one, skip
+        // those whose parent is outside the container, such as exec probes and debugging sessions.
         return shared ? !procFile(process.pid, "cgroup").contains(options.container)
                       : process.parent == 0;
     });
@@ -70,7 +71,7 @@ std::vector<Process> findTargets(const InjectorOptions& options) {
 }
 
 // Stops `roots` and their descendants. Parents stop first, so that none can start an unnoticed
-// child. A server that has been restarted is left running.
+// child. Exited processes are removed from `roots`, and their replacements are not stopped.
 base::Status stopWithChildren(std::set<pid_t>& roots, Stopper& stopper) {
     std::erase_if(roots, [](pid_t pid) { return readProcess(pid).gone(); });
     std::set<pid_t> done;
@@ -185,7 +186,7 @@ base::Status thawAll() {
 
 int runInjector(const InjectorOptions& options) {
     probe::blockStopSignals();
-    std::signal(SIGPIPE, SIG_IGN);  // a closed log must not leave the target stopped
+    std::signal(SIGPIPE, SIG_IGN);  // a write to a closed log must not kill this process
     base::Status done = base::fail(
         "the injector has not joined the PID namespace of another container; the container runtime "
         "must support targetContainerName");

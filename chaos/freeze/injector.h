@@ -1,5 +1,5 @@
-// The injector, which runs in the ephemeral container of a Freeze and stops the target's processes.
-// It needs no capabilities, only the user and the PID namespace of its target.
+// The injector suspends a container's processes for the fault Freeze. It runs in an ephemeral
+// container with the same user and PID namespace as that container, and needs no capabilities.
 #pragma once
 
 #include <string>
@@ -10,12 +10,13 @@ struct InjectorOptions {
     std::string part = "Server";
     std::string server = "any";
     std::string container;  // the ID of the target container
-    std::string until;      // the deadline; absolute, so that a late start does nothing
-    int maxSeconds = 60;    // a second limit, in case the node's clock is behind
+    std::string until;      // an absolute deadline; an injector started after it does nothing
+    int maxSeconds = 60;    // an additional limit, in case the node's clock is behind
     int percent = 100;
 };
 
-// Runs until the deadline, SIGTERM or SIGINT, and returns the exit code. Start no thread before it.
+// Runs until the deadline, SIGTERM or SIGINT, and returns the exit code. Call it before starting
+// any thread, which could otherwise receive those signals.
 int runInjector(const InjectorOptions& options);
 
 }  // namespace chaos::freeze

@@ -111,7 +111,7 @@ base::Status Stopper::stop(pid_t pid) {
         return traceInit();
     }
     const auto name = "process " + std::to_string(pid);
-    // kill() takes 0 and negative numbers for groups of processes.
+    // Reject a PID of 0 or less, for which kill() would signal a whole group of processes.
     if (pid <= 0 || (kill(pid, SIGSTOP) != 0 && errno != ESRCH)) {
         return base::fail(name + " cannot be signalled");
     }
@@ -154,7 +154,7 @@ void Stopper::resume() {
         kill(pid, SIGCONT);
     }
     for (const pid_t thread : traced_) {
-        // A signal that arrived before the interrupt is lost unless the tracer passes it on.
+        // A signal that arrived just before PTRACE_INTERRUPT is lost unless it is passed on here.
         int status = 0;
         const bool hasSignal = waitpid(thread, &status, __WALL | WNOHANG) == thread &&
                                WIFSTOPPED(status) && (status >> 16) == 0;

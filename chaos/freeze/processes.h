@@ -1,5 +1,5 @@
-// Finds and stops the processes of the container that an injector has joined. Use it from one
-// thread, because only the thread that traces a process can release it.
+// Finds and stops the target container's processes, from within the injector (an ephemeral
+// container). Use one thread, because only the thread that traces a process can release it.
 #pragma once
 
 #include <sys/types.h>
@@ -51,7 +51,7 @@ class Stopper {
     base::Status traceInit();
 
     std::set<pid_t> signalled_;
-    std::set<pid_t> traced_;  // the IDs of the traced threads
+    std::set<pid_t> traced_;
 };
 
 }  // namespace chaos::freeze

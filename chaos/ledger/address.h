@@ -1,5 +1,5 @@
-// Resolves a host name every second in the background. The last good result stays in use, so a DNS
-// outage costs no connection.
+// Resolves a host name every second in the background. The last good result stays in use, so new
+// connections still work during a DNS outage.
 //
 // all() returns the IP addresses separated by commas, or "" if the name has never resolved. It is
 // thread-safe, and only its first call blocks, for at most a second.

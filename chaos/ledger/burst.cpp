@@ -5,7 +5,7 @@
 namespace chaos::ledger {
 namespace {
 
-// The messages per batch: enough to hide a confirm's round trip, few enough to abort quickly.
+// The batch size: large enough to make the wait for confirms cheap, small enough to abort quickly.
 constexpr int64_t kBurstBatch = 250;
 constexpr std::chrono::milliseconds kDepthPoll{250};
 constexpr int kPollsPerLine = 4;

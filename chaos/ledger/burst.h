@@ -15,7 +15,7 @@
 namespace chaos::ledger {
 
 struct QueueDepth {
-    int64_t waiting = 0;  // AMQP does not count the messages that consumers hold unacknowledged
+    int64_t waiting = 0;  // ready messages, without those delivered but not yet acknowledged
     int64_t consumers = 0;
 };
 

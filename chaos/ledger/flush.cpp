@@ -3,6 +3,7 @@
 #include <hiredis/hiredis.h>
 #include <sys/time.h>
 
+#include <array>
 #include <chrono>
 #include <csignal>
 #include <format>
@@ -18,10 +19,10 @@ namespace {
 // one string.
 base::Result<std::string> askRedis(redisContext* connection, const char* command,
                                    const char* argument = nullptr) {
-    const char* words[] = {command, argument};
+    std::array words{command, argument};
     const std::unique_ptr<redisReply, void (*)(void*)> reply(
         static_cast<redisReply*>(
-            redisCommandArgv(connection, argument == nullptr ? 1 : 2, words, nullptr)),
+            redisCommandArgv(connection, argument == nullptr ? 1 : 2, words.data(), nullptr)),
         freeReplyObject);
     if (!reply) {
         return base::fail(std::format("Redis did not answer {}", command));
@@ -62,7 +63,7 @@ base::Result<int64_t> flushCache(const std::string& host, const std::string& por
                                  const std::string& password) {
     std::signal(SIGPIPE, SIG_IGN);  // hiredis writes to connections that the server has closed
     constexpr timeval kTimeout{.tv_sec = 5, .tv_usec = 0};
-    // A NetworkPolicy may admit a new pod only after some seconds.
+    // Retry for a while, because a NetworkPolicy may admit a new pod only after some seconds.
     const auto giveUp = std::chrono::steady_clock::now() + std::chrono::seconds(15);
     while (std::chrono::steady_clock::now() < giveUp) {
         const std::unique_ptr<redisContext, void (*)(redisContext*)> connection(

@@ -8,7 +8,7 @@
 
 namespace chaos::ledger {
 
-// The prefix of the pod's last log line after a successful flush.
+// The pod that empties Redis logs this text and the number of keys last, if it has succeeded.
 inline constexpr const char* kFlushed = "keys deleted: ";
 
 // Flushes the cache and returns the number of deleted keys. Fails if the cache is empty, or if its

@@ -6,10 +6,10 @@
 // connection stays open until the server closes it or does not answer a write. During an outage the
 // connections retry in turn, so the ledger sees the end of the outage within a quarter of a second.
 //
-// The output has the probe's format (probe/samples.h), under the name `view`. A separate connection
-// reads everything back every two seconds, or less often if that is slow. To account for a given
-// moment, use the first read-back that began after it. Any thread can call stop(), and `write` is
-// called by one thread at a time.
+// Results go to the `write` callback, from one thread at a time, in the format of probe/samples.h
+// and labelled with `view`. A separate connection reads everything back every two seconds, or less
+// often if that is slow. To see what was lost by a given moment, use the first read-back that began
+// after that moment. Any thread can call stop().
 #pragma once
 
 #include <chrono>

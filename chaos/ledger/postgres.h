@@ -1,8 +1,8 @@
-// Stores a ledger's records in a dedicated PostgreSQL table, one row for each. Thread-safe.
+// Stores the test records of the ledger (ledger.h) as rows of a PostgreSQL table. Thread-safe.
 //
-// The table's name contains its expiry time, so a later ledger can drop it if this one is killed.
-// An unanswered write leaves a session that may wait for as long as its standby is down. Each
-// connection therefore ends its previous session when it reconnects, and never has more than two.
+// The table's name contains its expiry time, so a later run can drop it if this process is killed.
+// After a write times out, its backend may keep waiting for a standby that is down. To keep such
+// backends from piling up, each connection (Line) terminates its old backend when it reconnects.
 #pragma once
 
 #include <memory>

@@ -1,9 +1,10 @@
-// Sends a ledger's records through a dedicated RabbitMQ quorum queue, with publisher confirms and
-// consumer acknowledgements. Thread-safe.
+// Detects lost messages in RabbitMQ for the ledger (ledger.h), the program that makes test writes.
+// The test messages go through a dedicated quorum queue, with publisher confirms and consumer
+// acknowledgements. Thread-safe.
 //
 // A confirmed message that never arrives is lost. A queue keeps its order, so a final marker
-// message shows when all others have arrived. Only messages held by a consumer that lost its
-// connection come later, so no result is reported until the server must have noticed that loss.
+// message normally arrives last. But if a consumer's connection broke, RabbitMQ redelivers its
+// messages only after noticing that. The ledger waits that long before it counts messages as lost.
 //
 // If the ledger is killed, the queue expires after ten minutes.
 #pragma once
@@ -18,8 +19,8 @@ namespace chaos::ledger {
 
 class Rabbit final : public Store {
   public:
-    // Creates a store for amqp://USER:PASSWORD@HOST. `leader` is the address of the broker that
-    // should lead the queue, or empty for any broker.
+    // Creates a Store that keeps its records in the RabbitMQ at amqp://USER:PASSWORD@HOST. `leader`
+    // is the address of the broker that should lead the queue, or empty for any broker.
     static base::Result<std::unique_ptr<Rabbit>> at(const std::string& uri,
                                                     const std::string& leader = "");
     ~Rabbit() override;
@@ -39,7 +40,7 @@ class Rabbit final : public Store {
 };
 
 struct BurstTarget {
-    std::string queue = {};  // the queue's name in RabbitMQ
+    std::string queue = {};
     std::string body = {};
     std::string contentType = {};  // empty to send no content type
 };

@@ -1,5 +1,6 @@
-// A set of record numbers. It uses one bit for each, so a day's records fit into a few MiB. add()
-// returns false for a duplicate, and missingIn() counts the records that another set lacks.
+// A set of record numbers. The ledger (ledger.h) writes numbered records to detect lost writes.
+// Each number takes one bit, so a day's records fit into a few MiB. add() returns false for a
+// duplicate. a.missingIn(b) counts the numbers that are in `a` but not in `b`.
 #pragma once
 
 #include <cstdint>
@@ -7,7 +8,7 @@
 
 namespace chaos::ledger {
 
-// The limit of record numbers. No ledger writes higher ones, and add() rejects them.
+// The upper limit of record numbers. Higher ones are never written, and add() rejects them.
 inline constexpr int64_t kMaxRecords = int64_t{1} << 32U;
 
 class Records {

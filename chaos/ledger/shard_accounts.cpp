@@ -43,7 +43,7 @@ std::string ShardAccounts::added(const std::string& line, const std::string& vie
     }
     for (const auto& [account, last] : entries_) {
         if (!last) {
-            found->at = {};  // a shard has no result yet, so no run may use this read-back
+            found->at = {};  // no result yet: the zero time marks the totals as incomplete
             continue;
         }
         if (found->problem.empty() && !last->problem.empty()) {

@@ -1,6 +1,7 @@
-// Collects the results of the shards' ledgers. Each shard has its own ledger, so a shard that is
-// down delays no other. Their log lines go to take() instead of being printed, and the totals are
-// added to each read-back of the main ledger. Thread-safe.
+// Sums the results of the shards' ledgers. A ledger writes test records and reads them back to find
+// lost writes. Each shard has its own ledger, so a shard that is down delays no other. take() reads
+// a shard ledger's log line. added() adds the shards' totals to a log line of the main database's
+// ledger. Thread-safe.
 #pragma once
 
 #include <mutex>
@@ -17,8 +18,8 @@ class ShardAccounts {
     explicit ShardAccounts(const std::vector<std::string>& names);
 
     void take(const std::string& name, const std::string& line);
-    // Returns a read-back line with the shards' totals added, dated at the oldest read-back that it
-    // includes. Other lines are returned unchanged.
+    // If `line` reports the result of reading the written records back, returns it with the shards'
+    // totals added and with the time of the oldest result. Other lines are returned unchanged.
     std::string added(const std::string& line, const std::string& view);
 
   private:

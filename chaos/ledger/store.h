@@ -1,6 +1,6 @@
-// The interface to a server that holds a ledger's records, such as a database or a queue. Every
-// call returns at its deadline or just after. A Store is thread-safe, but a Line belongs to one
-// thread.
+// The interface to the database or queue in which the ledger (ledger.h) stores test records to
+// detect lost writes. Every call returns at its deadline or just after. A Store is thread-safe, but
+// each of its connections (a Line) belongs to one thread.
 #pragma once
 
 #include <memory>
@@ -26,10 +26,10 @@ class Line {
     virtual Outcome write(int64_t record, base::SteadyTime deadline) = 0;
 };
 
-// The records that a read-back found in the database, or received from the queue.
+// The test records that were read back from the database, or received from the queue.
 struct Found {
     Records records;
-    int64_t doubled = 0;  // deliveries of a record after its first
+    int64_t doubled = 0;  // the number of duplicate deliveries
 };
 
 class Store {
@@ -38,7 +38,7 @@ class Store {
     // Returns the URL for display, without credentials:
     // "postgresql://shop-pg-rw.shop.svc:5432/shop".
     virtual std::string target() const = 0;
-    // Creates the table or queue for the records, and removes what earlier ledgers left behind.
+    // Creates the table or queue for the test records, and removes leftovers of earlier runs.
     virtual base::Status prepare(base::SteadyTime deadline) = 0;
     // Returns the connection `number`, counted from 0. Only one of each number may exist at a time.
     virtual std::unique_ptr<Line> line(int number) = 0;

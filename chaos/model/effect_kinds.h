@@ -1,4 +1,5 @@
-// The values of `status.effects[].kind`. effects/effect.cpp says how each is applied and reverted.
+// The kinds of changes that a fault makes to the cluster (`status.effects[].kind`). See
+// effects/effect.cpp for how each is applied and reverted.
 #pragma once
 
 namespace chaos::effects {
@@ -11,7 +12,7 @@ inline constexpr const char* kBurstPod = "BurstPod";
 inline constexpr const char* kIsolation = "Isolation";
 inline constexpr const char* kFreeze = "Freeze";
 inline constexpr const char* kFlushPod = "FlushPod";
-inline constexpr const char* kRelayPod = "RelayPod";  // keeps the twin's relay disturbing traffic
+inline constexpr const char* kRelayPod = "RelayPod";  // a pod that starts a Dependency fault
 inline constexpr const char* kExternal = "External";  // changes nothing, and only records the time
 
 }  // namespace chaos::effects

@@ -12,19 +12,20 @@ namespace {
 
 using std::to_string;
 
-// The requests per web pod that prove the application healthy. Only every fifth request opens a new
-// connection, and so can reach any pod. With 50, a broken pod is missed once in 20,000 cases.
+// How many requests per web pod must be seen to prove the application healthy. Only every fifth
+// request opens a new connection, which goes to a random pod. 50 requests are thus 10 connections
+// per pod, and the chance that all connections miss a broken pod is about 1 in 20,000.
 constexpr int64_t kRequestsPerPod = 50;
 constexpr int64_t kJourneysPerPod = 10;
 constexpr int64_t kFewestCleanSeconds = 5;
 constexpr int64_t kRecentSeconds = 10;
 constexpr int64_t kLongestStretchSeconds = 60;
 
-// One kind of operation whose failures are counted in a series, such as requests or a journey.
+// One kind of operation whose failures the probe counts each second, such as HTTP requests.
 struct Signal {
     HarmKind kind;
     std::string what;  // the name for messages, such as "requests"
-    int64_t needed;    // how many operations must show the usual failure rate
+    int64_t needed;    // how many operations must be observed to prove health
     std::function<probe::Tally(const probe::Second&)> in;
     int64_t allowedPercent = 0;  // the error percentage that the steady state allows
 };
@@ -51,8 +52,9 @@ void judgeSignal(const Signal& signal, const probe::Series& series, base::WallTi
     const auto intent = status.intentAt.value_or(from);
     auto usual =
         totalOf(signal, series, status.steadySince.value_or(intent), intent - kClocksApart);
-    // A short steady state can be free of errors by chance, so assume as many as are allowed, up to
-    // three. With three or more expected errors, seeing none would be unlikely.
+    // The period before the fault is short, so it may have had no errors by chance. Assume then
+    // that it had as many as `allowedPercent` allows, but at most 3: if more than 3 were usual, a
+    // period with none would be very unlikely.
     if (usual.failed == 0) {
         usual.failed = std::min<int64_t>(3, usual.count * signal.allowedPercent / 100);
     }
@@ -67,7 +69,7 @@ void judgeSignal(const Signal& signal, const probe::Series& series, base::WallTi
         }
         if (!second.blind()) {
             addUp(all, signal.in(second));
-            // A rare journey is judged by its last attempt.
+            // `recent` covers the last kRecentSeconds, or more if they contain no attempt.
             recent = ++seconds <= kRecentSeconds || recent.count == 0 ? all : recent;
             enough = (seconds >= kLongestStretchSeconds && all.count > 0) ||
                      (seconds >= kFewestCleanSeconds && all.count >= signal.needed);
@@ -87,8 +89,8 @@ probe::Tally everyRequestIn(const probe::Second& second) {
     return {second.sent, second.failed()};
 }
 
-// Counts only 5xx responses as failures. A view keeps sending to the addresses of deleted pods, so
-// a connection error says nothing about the current pods.
+// Counts only 5xx responses as failures. This is for requests sent straight to web pods: the probe
+// keeps using the addresses of deleted pods, so connection errors say nothing about current pods.
 probe::Tally serverErrorsIn(const probe::Second& second) {
     return {second.sent, second.outcomes.at(static_cast<size_t>(probe::Outcome::Status5xx))};
 }
@@ -106,8 +108,8 @@ void judgeRequests(const probe::Series& series, base::WallTime from,
                           return found == second.tallies.end() ? probe::Tally() : found->second;
                       },
                       allowed};
-        // Wait for a journey only if it failed since the fault, so that a rare one does not delay
-        // the run.
+        // Judge a journey (a scripted visit) only if it has failed since the fault began. Otherwise
+        // the run would have to wait for enough attempts of every rare journey.
         if (totalOf(signal, series, status.intentAt.value_or(from), base::WallTime::max()).failed >
             0) {
             signal.needed = kJourneysPerPod * pods;
@@ -134,7 +136,7 @@ void judgePrograms(const Seen& seen, const Status& status, bool withBacklogs, He
     };
     const auto pods = programsOf(seen, status);
     for (const auto& backlog : status.backlogs) {
-        // A worker that has no pod yet is being scaled up.
+        // Ignore the backlog of a worker without a serving pod, because it is being scaled up.
         const bool runs = std::ranges::any_of(pods, [&](const topology::Pod& pod) {
             return pod.worker == backlog.worker && pod.serving();
         });

@@ -1,9 +1,9 @@
-// Judges whether the application works as it did before the fault: its requests, each journey, the
-// ledger's writes, its pods and its workers.
+// Judges whether the application works as it did before the fault: its requests, each journey (a
+// scripted visit), the run's test writes, its pods and its workers.
 //
 // A few good seconds prove little, because one broken pod among many gets few requests. The number
-// of requests judged therefore grows with the number of web pods. Errors at the steady state's rate
-// are not harm.
+// of requests judged therefore grows with the number of web pods. Errors do not count as harm if
+// they are no more frequent than in the steady state, the healthy period before the fault.
 #pragma once
 
 #include <vector>
@@ -14,23 +14,24 @@
 namespace chaos::run {
 
 struct Health {
-    bool proven = false;       // enough was observed, and all of it was as before the fault
-    std::vector<Harm> harm;    // the problems in the last seconds, without those that ended
-    std::vector<Harm> doubts;  // the problems in the whole period that has to be healthy
+    bool proven = false;     // true if there is enough data, and it is as good as before the fault
+    std::vector<Harm> harm;  // the problems that were still present in the last seconds
+    std::vector<Harm> doubts;  // all problems in the judged period, even those that have ended
 };
 
-// Judges the application's health from `from` on. Requires status.intentAt. `withBacklogs` says
-// that the fault may have affected the workers, so that their backlogs count.
+// Judges the application's health since `from`. status.intentAt, the fault's start, must be set.
+// Pass `withBacklogs` if the fault may have affected the workers, so that piled-up jobs count too.
 Health healthSince(base::WallTime from, const api::ChaosExperimentSpec& spec, const Seen& seen,
                    const Status& status, bool withBacklogs);
 
-// Whether `now` has more failures than chance explains, at the rate of `usual`.
+// Whether the failure rate of `now` exceeds that of `usual` by more than chance explains.
 bool exceedsUsual(const probe::Tally& now, const probe::Tally& usual);
 
-// Returns the window of `series` that covers the steady state. Requires status.intentAt.
+// Returns the results of `series` for the healthy period before the fault. Needs status.intentAt.
 probes::Window usualIn(const probe::Series& series, const Status& status);
 
-// Whether a view's requests go straight to web pods, where no load balancer hides a broken one.
+// Whether the probe's `view` (an address that it calls) leads straight to web pods, so that no load
+// balancer hides a broken pod.
 bool isOfWebPods(const probe::View& view);
 
 }  // namespace chaos::run

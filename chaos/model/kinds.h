@@ -34,8 +34,9 @@ inline constexpr const char* kAbortAnnotation = "scalableapp.dev/abort";
 inline constexpr const char* kPauseAnnotation = "scalableapp.dev/pause";
 // The finalizer that keeps a ChaosRun from being deleted until its fault is reverted.
 inline constexpr const char* kHeldFinalizer = "scalableapp.dev/chaos-fault";
-// The annotation with which a user accepts a baseline for later runs. Its value is a generation on
-// a ChaosExperiment, and on a ChaosSchedule the time up to which runs are included.
+// The annotation with which a user accepts past results as the baseline for later runs. On a
+// ChaosExperiment, its value is the generation whose runs are accepted. On a ChaosSchedule, it is a
+// time, and the runs up to that time are accepted.
 inline constexpr const char* kAcceptAnnotation = "scalableapp.dev/accept";
 // The annotation with which a user acknowledges a Failed run, so that its stopped schedule resumes.
 inline constexpr const char* kAcknowledgedAnnotation = "scalableapp.dev/acknowledged";

@@ -1,8 +1,9 @@
-// Computes a run's measurements from its status and the probe's series.
+// Computes a chaos run's measurements from its status and the probe's per-second results.
 //
-// Outages and latencies use the probe's clock, and recovery times use the controller's. The clocks
-// meet only at the phase boundaries. There, kClocksApart and the partial second count as "during",
-// so a request that the fault affected is never counted as "before" or "after".
+// Outages and latencies use the probe's clock, and recovery times use the controller's. Both clocks
+// are needed only to split the requests into before, during and after the fault. "During" is
+// widened at each end by kClocksApart and to a whole second, so that it includes every affected
+// request.
 #pragma once
 
 #include <chrono>
@@ -17,7 +18,7 @@
 
 namespace chaos::run {
 
-// The allowed skew between the probe's clock and the controller's. clockProblem() reports more.
+// The allowed skew between the probe's clock and the controller's. A larger one is reported.
 inline constexpr std::chrono::seconds kClocksApart{2};
 
 // Measures a run. `step` is the series of the requests that a LoadStep adds, which are judged
@@ -30,7 +31,7 @@ std::vector<JourneyMeasure> measureJourneys(const std::vector<api::ChaosJourney>
                                             const Status& status, const probe::Series& series,
                                             const probe::Series& step);
 
-// Measures a ledger's writes and losses. Requires status.intentAt and status.observedUntil.
+// Measures the test writes and their losses. Requires status.intentAt and status.observedUntil.
 LedgerMeasure measureLedger(const Status& status, const probe::Series& series);
 
 // Returns the traffic between `wellSince`, when the application became healthy, and a fault that
@@ -38,14 +39,15 @@ LedgerMeasure measureLedger(const Status& status, const probe::Series& series);
 probes::Window beforeFault(base::WallTime wellSince, const probe::Series& series,
                            base::WallTime intent);
 
-// Converts a series to at most kMaxColumns entries. Unobserved entries have -1 requests.
+// Condenses the probe's per-second results to at most kMaxColumns entries, for the run's status. An
+// entry that the probe did not observe has a request count of -1.
 Columns columns(const probe::Series& series);
 
 PhaseMeasure toPhase(const probes::Window& window);
 
 // Returns why the probe's clock seems to differ from the controller's, or "" if they agree. `now`
-// is when the running probe's log was read. Log lines can arrive late, so one good result among
-// several polls is enough.
+// is when the running probe's log was read. A delayed log line also looks like a wrong clock, so
+// call this several times: a single "" proves that the clocks agree.
 std::string clockProblem(const probe::Series& series, base::WallTime now);
 
 }  // namespace chaos::run

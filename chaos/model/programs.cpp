@@ -5,10 +5,10 @@
 namespace chaos::run {
 namespace {
 
-// How long a backlog must not shrink to count as stuck. RabbitMQ updates its metrics every 5 s.
+// A backlog is stuck only after this long without shrinking. RabbitMQ updates metrics every 5 s.
 constexpr std::chrono::seconds kNoJobLeftFor{8};
 constexpr std::chrono::seconds kJobsArrivedWithin{15};
-// The growth that shows a stuck worker. A smaller one may only mean that the jobs are long.
+// Growth by kManyJobs shows a stuck worker. Less growth may only mean that the jobs are long.
 constexpr int64_t kManyJobs = 10;
 constexpr int64_t kJobsOfSlowWorkers = 5;
 constexpr std::chrono::seconds kLivenessTakesAtLeast{15};
@@ -114,7 +114,9 @@ void noteBacklogs(const Seen& seen, Status& status) {
                 {.worker = worker, .jobs = *jobs, .shrankAt = seen.now, .lowest = *jobs});
             continue;
         }
-        // Set `shrankAt` when an empty backlog fills, not at every poll, to avoid status writes.
+        // A backlog looks stuck if `shrankAt` is old, so that time is also reset when jobs arrive
+        // in an empty backlog. Resetting it continually while the backlog is empty would cause a
+        // status write each time.
         if (*jobs < known->jobs || (known->jobs == 0 && *jobs > 0)) {
             known->shrankAt = seen.now;
             known->lowest = std::min(*jobs, known->jobs);

@@ -1,6 +1,6 @@
-// Tracks what happens to the user's programs, which are the web pods and the workers, during a
-// fault. A run calls notePodChanges() and noteBacklogs() at every poll once its fault starts, and
-// noteBacklogs() in the steady state too.
+// Tracks what happens to the user's programs (the web pods and the workers) during a fault. From
+// the start of the fault, a chaos run calls notePodChanges() each time it reads the application's
+// state. It calls noteBacklogs(), which tracks the workers' waiting jobs, before the fault too.
 #pragma once
 
 #include <vector>
@@ -9,25 +9,24 @@
 
 namespace chaos::run {
 
-// Returns the web and worker pods, or only the twin if the run has one, as its fault hits no other.
+// Returns the web and worker pods. If the fault acts on a copy of a web pod, returns only the copy.
 std::vector<topology::Pod> programsOf(const Seen& seen, const Status& status);
 
-// Whether the pod was created at or after `moment`, to the whole second of API timestamps.
+// Whether the pod was created at or after `moment`, which is rounded down to whole seconds.
 bool isNewerThan(const topology::Pod& pod, base::WallTime moment);
 
-// Returns the web and worker pods that were ready before the fault, are not targets, and are
-// unready.
+// Returns the web and worker pods that became unready during the fault without being its targets.
 std::vector<topology::Pod> unreadyBystanders(const Seen& seen, const Status& status);
 
 void notePodChanges(const Seen& seen, Status& status);
 
-// Whether the container exited by itself. An exit long after the pod became unready is attributed
-// to the liveness probe.
+// Whether the container exited by itself. An exit 15 s or more after the pod became unready does
+// not count, because the liveness probe has probably killed the container.
 bool hasCrashed(const PodChange& pod);
 
 void noteBacklogs(const Seen& seen, Status& status);
 
-// Whether a backlog has not shrunk for a while, although many jobs have arrived or some still do.
+// Whether a backlog has not shrunk for a while, and has grown a lot or is still growing.
 bool isPilingUp(const Backlog& backlog, base::WallTime now);
 
 }  // namespace chaos::run

@@ -22,14 +22,15 @@ struct Finding {
     void declare(api::StatusFields& f);
 };
 
-// A web pod, a worker or a twin to which something happened after the fault began.
+// What happened to one web or worker pod after the fault began. The pod may also be the twin: the
+// copy of a web pod that a `Dependency` fault disturbs.
 struct PodChange {
     std::string name = {};
     std::string uid = {};
-    std::string worker = {};                       // empty for a web pod or a twin
-    std::optional<base::WallTime> readyAt = {};    // when a pod newer than the fault became ready
-    std::optional<base::WallTime> unreadyAt = {};  // when an older, running pod became unready
-    std::optional<base::WallTime> exitedAt = {};   // the first exit that was seen
+    std::string worker = {};  // the worker's name; empty for a web pod or the twin
+    std::optional<base::WallTime> readyAt = {};  // when a pod created after the fault became ready
+    std::optional<base::WallTime> unreadyAt = {};  // when a pod older than the fault became unready
+    std::optional<base::WallTime> exitedAt = {};   // when its container was first seen to exit
     std::optional<int64_t> exitCode = {};
     std::optional<base::WallTime> deletedAt = {};
     std::optional<base::WallTime> goneAt = {};
@@ -46,7 +47,7 @@ struct Backlog {
     int64_t lowest = 0;            // the lowest number of jobs since `shrankAt`
     std::optional<base::WallTime> grewAt = {};
     bool hasShrunk = false;
-    bool grewBeforeFault = false;  // if true, its growth says nothing about the fault
+    bool grewBeforeFault = false;  // the backlog was growing anyway, so it is ignored
     bool operator==(const Backlog&) const = default;
     void declare(api::StatusFields& f);
 };
@@ -56,7 +57,7 @@ SA_WORDS(HarmKind, Requests, Writes, Messages, WebPods, Workers, WorkerPods);
 // Something that worked before the fault, and does not work now.
 struct Harm {
     HarmKind kind = HarmKind::Requests;
-    std::string worker = {};   // the worker for Workers and WorkerPods; empty if unknown
+    std::string worker = {};   // the affected worker's name, if any is known
     std::string message = {};  // such as "250 of the last 250 requests failed"
     bool isOfWorkers() const { return kind == HarmKind::Workers || kind == HarmKind::WorkerPods; }
     bool operator==(const Harm&) const = default;
@@ -79,13 +80,14 @@ struct Repair {
     bool isOfWorkers() const { return harm.isOfWorkers(); }
 };
 
-// A counter that the closing check reads, compared with the journeys that should have raised it.
+// A counter of the application that the closing check reads at the end of a run, and the number of
+// journeys (scripted visits) that should have raised it.
 struct ClosingCount {
     std::string step = {};
     std::string journey = {};
-    int64_t counted = 0;    // how much the counter has risen since the run began
-    int64_t succeeded = 0;  // the number of journeys that succeeded
-    int64_t begun = 0;      // all journeys begun, as failed ones may also have stored their work
+    int64_t counted = 0;  // how much the counter has risen since the run began
+    int64_t succeeded = 0;
+    int64_t begun = 0;  // all journeys begun; a failed one may also have raised the counter
     bool operator==(const ClosingCount&) const = default;
     void declare(api::StatusFields& f);
 };
@@ -104,11 +106,12 @@ struct Closing {
 };
 
 struct Recovery {
-    // When the fault was over and the servers were back. The application must work from then on.
+    // When the fault was over and the affected servers, such as the database, had recovered. The
+    // application must work from then on.
     std::optional<base::WallTime> since = {};
-    std::vector<Harm> harm = {};                    // the harm at the end of the observation
-    std::optional<base::WallTime> measuredAt = {};  // when the measurements became final
-    std::string unproved = {};                      // the result of Fault::unproved at that time
+    std::vector<Harm> harm = {};  // the harm at the end of the observation
+    std::optional<base::WallTime> measuredAt = {};
+    std::string unproved = {};  // why nothing proves that the fault happened, or ""
     std::vector<Repair> repairs = {};
     std::optional<Closing> closing = {};
     bool harmRemains = false;  // the run has left the application broken

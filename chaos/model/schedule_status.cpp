@@ -39,7 +39,7 @@ void ScheduleStatus::declare(api::StatusFields& f) {
            "reason.");
     f.time("nextScheduleTime", nextScheduleTime,
            "Next scheduled time outside the quiet hours. Unset while the schedule starts no runs.");
-    f.style.microseconds = true;  // only the scheduled times above are whole seconds
+    f.style.microseconds = true;  // all times from here on have microsecond precision
     f.text("timingHash", timingHash, {16}, "Digest of the settings that decide when runs start.");
     f.time("timingChangedAt", timingChangedAt,
            "When a change of those settings was last observed. Earlier times start no run.");

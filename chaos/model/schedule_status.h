@@ -24,7 +24,7 @@ struct Notification {
 };
 inline constexpr size_t kMaxPendingNotifications = 20;
 
-// Returns a JSON patch that removes the oldest pending notification, if it is still `sent`.
+// Returns a JSON patch that removes the oldest pending notification, provided it equals `sent`.
 base::Json patchThatRemoves(const Notification& sent);
 
 struct ScheduleStatus {
@@ -33,7 +33,8 @@ struct ScheduleStatus {
     std::string timingHash = {};
     std::optional<base::WallTime> timingChangedAt = {};
     api::Part<Restore> restored = {};
-    std::optional<std::vector<std::string>> active = {};  // absent until the schedule is valid
+    // The names of the unfinished runs. Absent until the schedule is valid.
+    std::optional<std::vector<std::string>> active = {};
     std::string lastRun = {};
     std::optional<run::Verdict> lastVerdict = {};
     std::optional<base::WallTime> lastRunTime = {};

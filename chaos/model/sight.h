@@ -1,7 +1,7 @@
-// Handles gaps in the controller's observation, caused by a restart, a leader change, an
-// unresponsive API server or a slow driver. An event that is first seen after a gap happened at
-// some time within it. A moment therefore has an earliest and a latest time, and a duration has two
-// bounds. If a limit lies between the bounds, it is unknown whether the limit was met.
+// Handles gaps: times in which the chaos controller could not observe the cluster, because of a
+// restart, a leader change, an unresponsive API server or a slow fault driver. An event first seen
+// after a gap happened at some time within it. So a Moment has an earliest and a latest time, and a
+// duration (Span) has two bounds. If a recovery took 20 to 40 s, "recover in 30 s" is undecided.
 #pragma once
 
 #include <optional>
@@ -11,22 +11,23 @@
 
 namespace chaos::run {
 
-// A longer interval between two polls is a gap. Polls are normally at most a second apart, plus the
-// time for the reads.
+// The longest time between two polls (reads of the cluster's state) that does not count as a gap.
+// Polls are normally at most a second apart, plus the time for the reads.
 inline constexpr std::chrono::seconds kMaxPollInterval{3};
 
-// Records a poll at `now`, and any gap before it. `last` is this process's last poll whose result
-// was saved; without one, only the status counts. A clock that goes back sets status.clockProblem.
+// Records a poll at `now`, and any gap since the previous poll. `last` is the time of the previous
+// poll that this process saved; if it is empty, the time in the status is used. Sets
+// status.clockProblem if the clock has gone back.
 void noteLook(Status& status, std::optional<base::WallTime> last, base::WallTime now);
 
 struct Moment {
     base::WallTime earliest;
     base::WallTime latest;
 };
-// Returns the bounds of an event that was first seen at `at`.
+// Returns the earliest and latest time at which an event first seen at `at` may have happened.
 Moment seenAt(const Status& status, base::WallTime at);
-// Returns the bounds of the start of a state that has been seen to hold since `at`. The state may
-// have been lost and regained in a later gap.
+// Returns the earliest and latest start of a state that every poll since `at` has seen. The latest
+// start is no earlier than the end of the last gap, in which the state may have ended and returned.
 Moment lastingSince(const Status& status, base::WallTime at);
 
 struct Span {
@@ -37,7 +38,7 @@ struct Span {
 // Returns the bounds of the time between two moments, never negative, or nullopt if one is missing.
 std::optional<Span> between(const std::optional<Moment>& from, const std::optional<Moment>& to);
 
-// Describes the longest gap for a message, or returns "" if there was no gap.
+// Returns a text about the longest gap between polls, or "" if there was no gap.
 std::string unwatched(const Status& status);
 
 }  // namespace chaos::run

@@ -10,9 +10,9 @@ struct Statistics {
     int64_t judged = 0;
     int64_t resilient = 0;
     int64_t inconclusive = 0;
-    int64_t failureBoundPermille = 1000;  // rounded up
-    // The number of runs whose recovery was observed, followed by the quantiles of their recovery
-    // times. For a lasting fault, the time counts from the fault's end.
+    int64_t failureBoundPermille = 1000;  // 95 % upper bound of the failure rate, rounded up
+    // The number of runs whose recovery was observed. The next fields are quantiles of their
+    // recovery times. For a fault with a duration, the time counts from the fault's end.
     int64_t recovered = 0;
     int64_t p50Milliseconds = 0;
     int64_t p95Milliseconds = 0;
@@ -20,7 +20,7 @@ struct Statistics {
     void declare(api::StatusFields& f);
 };
 
-// The statistics that a user has accepted for one generation of a ChaosExperiment.
+// The statistics of one generation of a ChaosExperiment, which a user has accepted as the norm.
 struct ExperimentBaseline {
     Statistics statistics = {};
     std::optional<int64_t> generation = {};
@@ -28,7 +28,7 @@ struct ExperimentBaseline {
     void declare(api::StatusFields& f);
 };
 
-// The statistics that a user has accepted for the runs of a ChaosSchedule up to a time.
+// The statistics of a ChaosSchedule's runs up to `at`, which a user has accepted as the norm.
 struct ScheduleBaseline {
     Statistics statistics = {};
     std::string at = {};  // the text of the annotation scalableapp.dev/accept

@@ -1,7 +1,7 @@
-// The `status` of a ChaosRun. It holds everything that a step of the run depends on, so that any
-// process can continue after another has died. Times have microsecond precision. The status is
-// written as a merge patch, so every list is always written, and a field that can be cleared is
-// written as null. An empty JSON object is a new run in the phase Pending.
+// The `status` of a ChaosRun. It holds all of the run's state, so that a new controller process can
+// continue the run after a crash. Times have microsecond precision. An empty JSON object is a new
+// run in the phase Pending. The status is saved as a merge patch, which leaves omitted fields
+// unchanged. So even an empty list is written, and a cleared field is written as null.
 #pragma once
 
 #include <cstdint>
@@ -23,10 +23,11 @@ using Phase = api::ChaosPhase;
 
 SA_WORDS(Verdict, Resilient, Degraded, Failed, Inconclusive);
 
-// How well an expectation was met. Unknown means that an observation gap hides it (model/sight.h).
+// How well an expectation was met. Unknown means that the controller polled too rarely to tell.
 SA_WORDS(Grade, Holds, Narrowly, Broken, Unknown);
 
-// The reasons of a run that ended early. The last two are stored as soon as the run is ended.
+// Values of Status::reason for a run that ended early. kAppChanged and kTooManyErrors are stored at
+// the moment when the run is stopped, without waiting for the verdict.
 inline constexpr const char* kAborted = "Aborted";
 inline constexpr const char* kAppChanged = "AppChanged";
 inline constexpr const char* kTooManyErrors = "TooManyErrors";
@@ -65,7 +66,7 @@ SA_WORDS(EffectState, Pending, Applied, Reverted);
 
 struct Effect {
     std::string kind;
-    std::string name;  // the name of the affected object
+    std::string name;
     std::string uid;
     EffectState state = EffectState::Pending;
     std::optional<base::WallTime> appliedAt;
@@ -79,7 +80,7 @@ struct Remains {
     std::string name;
     int64_t before = 0;
     int64_t after = 0;
-    int64_t minimum = 0;  // the tier's minimum; 0 for a zone
+    int64_t minimum = 0;  // the ready pods that the tier must keep; 0 for a zone
     bool operator==(const Remains&) const = default;
     void declare(api::StatusFields& f);
 };
@@ -94,10 +95,11 @@ struct Prediction {
     std::vector<Remains> zones;
     // The highest percentage of requests expected to fail during the fault. 100 means unknown.
     int64_t errorPercent = 0;
-    int64_t wholeWithinSeconds = 0;  // the expected recovery time; from the end of a lasting fault
+    // The expected recovery time. For a fault with a duration, it counts from the fault's end.
+    int64_t wholeWithinSeconds = 0;
     // Whether another pod must become the tier's primary. Empty if the tier has no primary.
     std::optional<bool> failover;
-    // The first few unrelated pods on nodes that lose power or network, and their total number.
+    // The first few pods of other workloads that also lose power or network, and their total.
     std::vector<std::string> neighbours;
     int64_t neighboursCount = 0;
     std::string message;  // a summary of the prediction for users
@@ -131,15 +133,15 @@ struct ZoneMeasure {
     int64_t readyLowest = 0;
     std::optional<int64_t>
         wholeMilliseconds;  // from the fault's start to recovery; empty if the zone did not recover
-    // The lower bound if the recovery fell into an observation gap. `wholeMilliseconds` is then the
-    // upper bound.
+    // If the zone recovered between two distant polls (see Gap), the shortest possible recovery
+    // time. `wholeMilliseconds` is then the longest.
     std::optional<int64_t> wholeAtLeastMilliseconds;
     bool operator==(const ZoneMeasure&) const = default;
     void declare(api::StatusFields& f);
 };
 
-// The results during the fault at a view, which is an address behind the public one
-// (pods/places.h).
+// The results of requests during the fault that bypass the public Service and go straight to an
+// inner address, such as the web pods of one zone (pods/places.h).
 struct ViewMeasure {
     std::string name;
     int64_t requests = 0;
@@ -153,12 +155,12 @@ struct ViewMeasure {
     void declare(api::StatusFields& f);
 };
 
-// The results of a ledger's writes from the start of the fault, and of its final read-back.
+// The results of the run's test writes since the fault began, and of reading them back at the end.
 struct LedgerMeasure {
     int64_t secondsBefore = 0;
     int64_t acknowledgedBefore = 0;  // writes acknowledged in `secondsBefore`, before the fault
     int64_t seconds = 0;
-    int64_t missingSeconds = 0;  // unobserved seconds in all phases
+    int64_t missingSeconds = 0;  // seconds without data, before, during or after the fault
     int64_t writes = 0;
     int64_t failed = 0;  // writes not acknowledged in time, which may or may not be stored
     int64_t p50Microseconds = 0;
@@ -174,8 +176,8 @@ struct LedgerMeasure {
     void declare(api::StatusFields& f);
 };
 
-// The lower bound of a duration that ended in an observation gap. The field of Measurements that
-// `measure` names holds the upper bound.
+// The lower bound of a duration that ended between two distant polls, so that its exact length is
+// unknown. The upper bound is in the field of Measurements whose name is `measure`.
 struct Bound {
     std::string measure;
     int64_t atLeastMilliseconds = 0;
@@ -183,8 +185,8 @@ struct Bound {
     void declare(api::StatusFields& f);
 };
 
-// Requests counted in `during` that may belong to `after`, because the fault's end was not
-// observed.
+// The requests that may have been sent just before or just after the fault's end, whose exact time
+// is unknown. They are counted in `Measurements::during`.
 struct Undecided {
     int64_t requests = 0;
     int64_t failed = 0;
@@ -196,17 +198,17 @@ struct Undecided {
 // average over that whole time would hide a short outage.
 struct ErrorMeasure {
     int64_t lastedMilliseconds = 0;  // from the first failed request to the last
-    int64_t peakRequests = 0;        // in the worst five seconds
+    int64_t peakRequests = 0;        // requests in the worst five seconds
     int64_t peakFailed = 0;
     bool operator==(const ErrorMeasure&) const = default;
     void declare(api::StatusFields& f);
 };
 
-// The combined rate of a LoadStep's requests and the steady ones, and the errors after the step.
+// The total request rate while a LoadStep fault added load, and the errors after that load ended.
 struct LoadStepMeasure {
     int64_t sentPerSecond = 0;
     int64_t servedPerSecond = 0;
-    int64_t errorsAfterMilliseconds = 0;  // from the end of the step to the last failed request
+    int64_t errorsAfterMilliseconds = 0;  // from the added load's end to the last failed request
     bool errorsEnded = true;              // the errors ended before the observation did
     bool operator==(const LoadStepMeasure&) const = default;
     void declare(api::StatusFields& f);
@@ -220,7 +222,7 @@ struct StepMeasure {
     void declare(api::StatusFields& f);
 };
 
-// The results of one journey, from the start of the fault to the end of the run.
+// The results of one journey (a visitor's scripted requests), from the fault's start onward.
 struct JourneyMeasure {
     std::string name;
     int64_t finished = 0;
@@ -228,12 +230,12 @@ struct JourneyMeasure {
     int64_t errorSeconds = 0;  // from the first second with a failure to the last, inclusive
     std::vector<StepMeasure> steps = {};
     std::optional<int64_t> sharedSessions = {};
-    std::optional<int64_t> rejectedLogins = {};  // logins rejected while other sessions worked
+    std::optional<int64_t> rejectedLogins = {};  // logins refused while other sessions worked
     bool operator==(const JourneyMeasure&) const = default;
     void declare(api::StatusFields& f);
 };
 
-// The names of the measurements that can have a Bound.
+// The values of Bound::measure. Each names a duration in Measurements.
 inline constexpr const char* kDeleteToDeath = "deleteToDeathMilliseconds";
 inline constexpr const char* kWholeAfterDelete = "wholeAfterDeleteMilliseconds";
 inline constexpr const char* kWholeAfterDeath = "wholeAfterDeathMilliseconds";
@@ -250,31 +252,33 @@ struct Measurements {
     int64_t readyLowest = 0;
     int64_t readyAtEnd = 0;
     std::optional<int64_t> deleteToDeathMilliseconds;
-    // The time until as many pods serve as before, none of them a target. It counts from the first
-    // delete, when capacity is lost, and from the last observed death, respectively.
+    // The time until as many pods serve as before the fault; the fault's target pods do not count.
+    // It is measured from the first delete request, and also from when the last target was seen
+    // dead.
     std::optional<int64_t> wholeAfterDeleteMilliseconds;
     std::optional<int64_t> wholeAfterDeathMilliseconds;
-    std::optional<int64_t> wholeAfterEndMilliseconds;  // counted from the end of a lasting fault
+    std::optional<int64_t> wholeAfterEndMilliseconds;  // from the fault's revert to recovery
     std::optional<int64_t>
-        detectedMilliseconds;  // until the API showed every target as not serving
-    std::optional<int64_t> failoverMilliseconds;  // until another pod was the primary
+        detectedMilliseconds;  // from the fault's start until no target pod was seen serving
+    std::optional<int64_t> failoverMilliseconds;  // from the fault's start to a new primary
     // The time from the first failed request until requests succeeded again.
     std::optional<int64_t> firstGoodMilliseconds;
     std::optional<ErrorMeasure> errors;  // empty if the run did not store it
     std::optional<Undecided> undecided;
     std::vector<Bound> bounds;
     std::vector<ZoneMeasure> zones;         // the zones that lost a pod
-    std::vector<ViewMeasure> views;         // addresses behind the public one, outermost first
-    std::optional<LedgerMeasure> writes;    // the ledger's database writes
-    std::optional<LedgerMeasure> messages;  // the ledger's queue messages
-    std::optional<int64_t> reportedMilliseconds = {};  // until the app's status named a target
+    std::vector<ViewMeasure> views;         // results of direct requests to tiers, outermost first
+    std::optional<LedgerMeasure> writes;    // the run's test writes to the database
+    std::optional<LedgerMeasure> messages;  // the run's test messages to the queue
+    // The time from the fault's start until the ScalableApp's status mentioned a target pod.
+    std::optional<int64_t> reportedMilliseconds = {};
     std::optional<LoadStepMeasure> loadStep = {};
     std::vector<JourneyMeasure> journeys = {};
     std::optional<int64_t> relayedConnections = {};  // connections that a Dependency fault hit
-    std::optional<int64_t> delayedRequests = {};     // requests as slow as the injected delay
-    std::optional<int64_t> uncheckedRedirects = {};  // redirects that counted as successes
-    // Returns the lower bound of a measurement whose upper bound is `most`. The two are equal
-    // unless the measurement ended in an observation gap.
+    std::optional<int64_t> delayedRequests = {};  // requests that took at least the injected delay
+    std::optional<int64_t> uncheckedRedirects = {};  // redirects accepted without `expectLocation`
+    // Returns the shortest possible value of the duration named `measure`, whose stored value is
+    // `most`. The two differ only if the duration ended between two distant polls (see Bound).
     int64_t atLeast(const std::string& measure, int64_t most) const;
     bool operator==(const Measurements&) const = default;
     void declare(api::StatusFields& f);
@@ -283,12 +287,12 @@ struct Measurements {
 // The autoscaler's reaction to a fault. Each time is when the event was first observed.
 struct Scaling {
     int64_t before = 0;                        // the desired replicas at the fault's start
-    std::optional<base::WallTime> loadAt;      // the added load began
-    std::optional<base::WallTime> metricAt;    // a metric was over its target
-    std::optional<base::WallTime> desiredAt;   // the desired replicas rose
-    std::optional<base::WallTime> readyAt;     // `peak` replicas were ready
-    std::optional<base::WallTime> calmAt;      // the probe's latency was back within its bound
-    std::optional<base::WallTime> scaledInAt;  // the desired replicas fell after the load
+    std::optional<base::WallTime> loadAt;      // when the added load began
+    std::optional<base::WallTime> metricAt;    // when a metric exceeded its target
+    std::optional<base::WallTime> desiredAt;   // when the desired replicas rose
+    std::optional<base::WallTime> readyAt;     // when `peak` replicas were ready
+    std::optional<base::WallTime> calmAt;      // when the latency was back to normal
+    std::optional<base::WallTime> scaledInAt;  // when the desired replicas fell again
     int64_t peak = 0;                          // the highest desired replicas
     int64_t last = 0;                          // the desired replicas at the last poll
     int64_t direction = 0;                     // the sign of the last change: +1 or -1
@@ -299,7 +303,7 @@ struct Scaling {
 
 struct RampStep {
     int64_t requestsPerSecond = 0;  // includes the run's steady load
-    int64_t requests = 0;           // this and the next two fields cover only the added requests
+    int64_t requests = 0;           // the added requests; `failed` and the p99 cover only these
     int64_t failed = 0;
     int64_t p99Microseconds = 0;
     probe::StepOutcome outcome = probe::StepOutcome::Held;
@@ -323,9 +327,9 @@ inline constexpr size_t kMaxStrains = 64;
 inline constexpr const char* kUnknownTier = "Unknown";
 struct RampResult {
     std::vector<RampStep> steps;
-    std::optional<int64_t> heldRequestsPerSecond;  // empty if no step stayed within bounds
-    std::string firstTier;     // the first overloaded tier; empty if all steps held
-    std::string evidence;      // the evidence for `firstTier`
+    std::optional<int64_t> heldRequestsPerSecond;  // the highest sustained rate, if any
+    std::string firstTier;     // the first overloaded tier; empty if no step exceeded a limit
+    std::string evidence;      // the observation that points to `firstTier`
     bool cpuObserved = false;  // the metrics API answered
     std::vector<Strain> strains;
     bool operator==(const RampResult&) const = default;
@@ -335,7 +339,7 @@ struct RampResult {
 struct BurstResult {
     int64_t workersBefore = 0;  // desired replicas of all workers
     int64_t workersPeak = 0;
-    std::optional<probe::BurstProgress> queue;  // empty until the burst is over
+    std::optional<probe::BurstProgress> queue;  // the final message counts; empty before the end
     bool operator==(const BurstResult&) const = default;
     void declare(api::StatusFields& f);
 };
@@ -364,12 +368,12 @@ struct Comparison {
     std::string what;
     std::string predicted;
     std::string observed;
-    std::optional<bool> holds;  // empty if an observation gap leaves it unknown
+    std::optional<bool> holds;  // empty if the polls were too far apart to tell (see Gap)
     bool operator==(const Comparison&) const = default;
     void declare(api::StatusFields& f);
 };
 
-// The probe's series in columns, kept with the run: one entry per `stepSeconds`.
+// The results of the probe's requests over time. Each list has one entry per `stepSeconds`.
 struct Columns {
     std::optional<base::WallTime> startedAt;
     int64_t stepSeconds = 1;
@@ -394,7 +398,7 @@ inline constexpr size_t kMaxTimeline = 100;
 struct JudgedRelease {
     int64_t number = 0;  // 0 if unknown
     std::string image;
-    std::string templateHash;  // the web template's hash; also covers ConfigMaps and Secrets
+    std::string templateHash;  // of the web pod template, and its ConfigMaps and Secrets
     bool operator==(const JudgedRelease&) const = default;
     void declare(api::StatusFields& f);
 };
@@ -403,26 +407,26 @@ struct Status : api::ChaosProgress {
     std::optional<base::WallTime> phaseSince;
     std::optional<base::WallTime>
         steadySince;  // since when the application has been healthy, before the fault
-    std::optional<base::WallTime> intentAt;    // when the targets were saved; the fault's start
+    std::optional<base::WallTime> intentAt;    // the fault's start: when its target pods were saved
     std::optional<base::WallTime> deadline;    // when the fault is reverted at the latest
-    std::optional<base::WallTime> detectedAt;  // when the API showed no target as serving
+    std::optional<base::WallTime> detectedAt;  // when all target pods were seen to stop serving
     std::optional<base::WallTime> wholeAt;     // when the tier had all its ready pods again
     std::optional<base::WallTime> failoverAt;  // when another pod became the primary
-    std::optional<base::WallTime> lookedAt;    // the last poll that was saved
+    std::optional<base::WallTime> lookedAt;    // the controller's last poll that it saved
     std::optional<base::WallTime> observedUntil;
     std::optional<base::WallTime> revertedAt;
     std::optional<base::WallTime> completedAt;
-    std::optional<int64_t> seed;  // 0..2^53-1, which every JSON reader keeps exact
+    std::optional<int64_t> seed;  // for the random choice of targets; below 2^53 to fit JSON
     std::string probePodUid;
     std::string ledgerPodUid;
     std::string primary;     // the tier's primary before the fault, if it has one
     std::string newPrimary;  // the pod that took over from `primary`
     std::optional<base::WallTime> probeStartedAt;  // the probe's start, by its own clock
-    bool stepClockSeen = false;  // the clock of the load step's pod agreed with the controller's
+    bool stepClockSeen = false;  // the clock of the pod that adds load matched the controller's
     std::string probeProblem;    // why the probe's data is incomplete
-    std::string clockProblem;    // why times of two clocks cannot be compared
+    std::string clockProblem;    // why the run's timestamps are unreliable, such as clock skew
     std::string aborted;         // why the run was ended early
-    std::string driver;          // the method, such as "Power"; empty if only the API was used
+    std::string driver;          // the fault's method, such as "Power"; empty if only API calls
     int64_t intruders = 0;       // pods that started in the failed zone and were killed too
     int64_t appGeneration = 0;   // the generation of the application that is judged
     int64_t readyBefore = 0;
@@ -444,25 +448,28 @@ struct Status : api::ChaosProgress {
     std::string reason;                // the verdict's cause, as one CamelCase word
     std::vector<std::string> reasons;  // the verdict's causes as sentences, with numbers
     std::vector<Grade>
-        grades;  // one for each of `reasons`; empty if an older release judged the run
+        // How well the expectation behind each of `reasons` was met. Empty if an older version of
+        // the chaos controller judged the run.
+        grades;
     std::vector<TimelineEntry> timeline;
     api::Conditions conditions;
     std::string busy = {};  // what else the application was doing before the fault
-    std::vector<std::string> conditionsBefore = {};  // the app's conditions (run/reported.h)
+    std::vector<std::string> conditionsBefore = {};
     std::optional<base::WallTime> reportedAt = {};
     std::string twinPodUid = {};
     std::optional<JudgedRelease> release = {};
     std::vector<std::string> requestTiers = {};  // the tiers that receive the HTTP requests
-    std::string newTemplateHash = {};  // the web template's hash after an accepted rollout, if any
-    int64_t webPodsBefore = 0;         // the web pods that served at the fault's start
+    // The web pod template's hash after a rollout that the run measured. Empty if there was none.
+    std::string newTemplateHash = {};
+    int64_t webPodsBefore = 0;  // the web pods that served at the fault's start
     std::vector<PodChange> podChanges = {};
     std::vector<Backlog> backlogs = {};
     std::optional<Recovery> recovery = {};  // empty until the fault is over, or if none was stored
     std::vector<Finding> findings = {};     // sorted, the most severe first
-    std::vector<std::string> caveats = {};  // why the verdict may say less than it seems to
+    std::vector<std::string> caveats = {};  // warnings about what the verdict does not prove
 
     bool operator==(const Status&) const = default;
-    void declare(api::StatusFields& f);
+    void declare(api::StatusFields& f);  // NOLINT(bugprone-derived-method-shadowing-base-method)
     void tell(base::WallTime now, std::string what);  // appends an entry to the timeline
     std::string firstReason() const { return reasons.empty() ? "" : reasons.front(); }
 };

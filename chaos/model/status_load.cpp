@@ -1,4 +1,4 @@
-// Declares the results of the faults that add load, in the status of a ChaosRun.
+// Declares the ChaosRun status fields that hold the results of faults that add load.
 #include "chaos/model/status.h"
 
 namespace chaos::run {

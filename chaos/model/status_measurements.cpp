@@ -16,7 +16,7 @@ void declareErrors(api::StatusFields& f, std::map<std::string, int64_t>& errors)
                item.text("kind", error.first, {128}, "Kind of failure.");
                item.number("count", error.second, kCount, "Number of failures.");
            });
-    if (items.size() > errors.size()) {  // only the reader adds items
+    if (items.size() > errors.size()) {  // true only when parsing a status, not when writing one
         errors.insert(items.begin(), items.end());
     }
 }

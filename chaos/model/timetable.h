@@ -1,4 +1,5 @@
-// The parsed state of a ChaosSchedule and its runs. Both the schedule and each run decide from it.
+// The parsed state of a ChaosSchedule and its runs. The schedule uses it to decide when to create a
+// run, and the run to check that it may still start.
 #pragma once
 
 #include <optional>
@@ -12,7 +13,7 @@
 namespace chaos::schedule {
 
 struct Timetable {
-    api::ChaosScheduleSpec spec;  // `suspend` is also set by a pause and by a restore
+    api::ChaosScheduleSpec spec;  // a pause annotation or a restore also sets `suspend`
     base::Cron cron;
     base::TimeZone zone;
 };
@@ -34,12 +35,12 @@ struct Seen {
     base::WallTime createdAt;
     std::optional<base::WallTime> lastScheduleTime;
     std::string waiting;  // the last reported reason why a due run waits
-    std::string name;     // the schedule's name
+    std::string name;
     std::vector<Child> children;
     std::optional<base::WallTime> appReadySince;  // empty if the application is not Ready
     std::optional<base::WallTime> timingChangedAt = {};
     bool appMissing = false;
-    std::string appBusy = {};  // why no run may start; empty if one may
+    std::string appBusy = {};  // the application's activity that delays runs; empty if none
 };
 
 }  // namespace chaos::schedule

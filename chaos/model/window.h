@@ -1,4 +1,4 @@
-// Sums up a probe's series between two moments.
+// Sums up the per-second samples of a probe (its Series) over a time window.
 //
 // Only whole seconds inside the window count. A second that crosses an edge belongs to neither
 // side, so a phase never includes requests of the adjacent phase. A caller that must not miss any
@@ -26,7 +26,7 @@ struct TallyOverTime {
 };
 
 struct Window {
-    int64_t seconds = 0;  // whole seconds the series has inside the window
+    int64_t seconds = 0;  // seconds in the window that the probe observed
     int64_t missing = 0;  // seconds in the window that the probe did not observe
     int64_t sent = 0;
     std::array<int64_t, probe::kOutcomes> outcomes{};
@@ -34,17 +34,18 @@ struct Window {
     std::map<int64_t, int64_t> statusCodes;
     int64_t reconnected = 0;
     probe::Histogram latency;
-    std::chrono::milliseconds longestGap{0};  // between two successes; precise to 1/rate
-    // The times of failed and of slow requests below are the times at which they were due.
+    // The longest time between two successes. It can be off by the interval between two requests.
+    std::chrono::milliseconds longestGap{0};
+    // The errors and slow requests below are dated by when the request was scheduled to be sent.
     std::optional<base::WallTime> firstError;
     std::optional<base::WallTime> lastError;
-    // The first known success after the first error. It is the response that ended the longest gap
-    // of its second.
+    // The first known success after the first error. For each second, the probe records the time of
+    // only one success: the one that ended the longest gap between successes.
     std::optional<base::WallTime> firstGood;
     int64_t slow = 0;
     std::optional<base::WallTime> firstSlow;
     std::optional<base::WallTime> lastSlow;
-    // the counts of journeys and their steps, by name
+    // The counts of journeys (scripted request sequences), keyed by JOURNEY or JOURNEY/STEP.
     std::map<std::string, TallyOverTime> tallies;
 
     int64_t failed() const { return sent - outcomes[0]; }
@@ -52,8 +53,8 @@ struct Window {
     double perSecond() const;
 };
 
-// Adds the requests of `more` to `into`. The gaps of `into` stay, because successes of other
-// clients do not shorten its outage.
+// Adds the requests of `more` to `into`. `into.longestGap` is unchanged, because the successes of
+// other clients do not shorten the outage that the clients of `into` saw.
 void join(Window& into, const Window& more);
 
 inline constexpr std::chrono::seconds kPeak{5};

@@ -18,33 +18,33 @@
 
 namespace chaos::probes {
 
-// The maximum number of places. Further zones are not probed separately.
+// The maximum number of extra addresses to probe. Further zones are not probed separately.
 inline constexpr size_t kMaxPlaces = 12;
 
 std::string urlOfPod(const topology::Pod& pod, int64_t port, const std::string& path);
 
-// Returns the places to probe. `cutOff` is a zone that the fault isolates. A Service may keep
-// clients in their own zone, so one web pod there is probed directly unless another place leads
-// there.
+// Returns the addresses to probe behind the public Service. `cutOff` is a zone that the fault
+// isolates. The probe's requests might never be routed there, so the result includes that zone's
+// web Service or, failing that, one of its web pods.
 std::vector<Place> placesOf(const topology::App& app, const std::vector<topology::Pod>& pods,
                             const std::string& path, const std::string& cutOff = "");
 
-// The workers whose route matches a request of this load for `path`.
+// Returns the names of the workers whose HTTP route matches `path` and the load's host.
 std::set<std::string> workersFor(const topology::App& app, const api::ChaosLoad& load,
                                  const std::string& path);
 
-// Whether the load balancer routes the load to a worker, so that web pods could not answer it.
+// Whether the load balancer routes the test requests to a worker instead of to the web pods.
 bool goesToWorker(const topology::App& app, const api::ChaosLoad& load);
 
-// The headers of requests to the public Service and to every place. An application that names a
-// Host for its health check probably rejects other names, so that Host is the default.
+// Returns the headers of all the probe's requests. Host defaults to the host of the application's
+// health check, because an application that sets one probably rejects other names.
 std::map<std::string, std::string> headersOf(const topology::App& app, const api::ChaosLoad& load);
 
-// Sets what the pod sends and which responses it accepts, including those headers.
+// Copies into `pod` the requests that the probe sends and the responses that it accepts.
 void describeRequests(const topology::App& app, const api::ChaosLoad& load, PodRequest& pod);
 
-// Returns the request rate for each place, given the public rate `load`. It is high enough to show
-// a one-second outage, and too low to cause one.
+// Returns the request rate for each address behind the public Service, given the public rate
+// `load`. The result is high enough to show a one-second outage, and too low to cause one.
 int rateOf(int load);
 
 }  // namespace chaos::probes

@@ -1,9 +1,9 @@
-// Builds the pod that runs scalableapp-probe for one run. The pod is restricted, has no API
+// Builds the pod that runs scalableapp-probe for one chaos run. The pod is unprivileged, has no API
 // credentials, is owned by the run, and exits by itself.
 //
-// A Service may keep clients in their own zone. Unless the targets' whole zone fails, the probe
-// therefore runs in that zone, or it would never reach a target. It avoids the targets' nodes and
-// failing zones, because a probe that dies with its target reports nothing.
+// A Service may route a client only to pods in the client's zone. The probe therefore runs in the
+// zone of the fault's target pods, unless that whole zone is to fail. It avoids the targets' nodes
+// and failing zones, because a probe that dies with its target reports nothing.
 #pragma once
 
 #include <chrono>
@@ -27,27 +27,27 @@ struct Place {
     bool operator==(const Place&) const = default;
 };
 
-// Makes the pod a ledger, which writes to the application's data stores (ledger/ledger.h).
+// The settings of a ledger pod, which detects lost writes in the application's database and queue.
 struct Ledger {
-    // The application. The pod gets its label, because the data stores admit only its pods. The pod
-    // references the Secret with the credentials, which the controller never reads.
+    // The application's name. The pod gets the application's label, because the database and the
+    // queue admit only pods with that label. The pod gets its logins from Secrets, so the chaos
+    // controller never reads them.
     std::string app{};
-    int64_t writesPerSecond = 0;    // the rate of database writes; 0 for none
-    int64_t messagesPerSecond = 0;  // the rate of queue messages
+    int64_t writesPerSecond = 0;  // the rate of database writes; 0 for none
+    int64_t messagesPerSecond = 0;
     std::string queueLeader{};      // the broker that should lead the ledger's queue; empty for any
-    std::string
-        databaseSecret{};  // the app's Secret, such as the pooler's; empty for a direct connection
+    std::string databaseSecret{};   // the Secret with the database's URL; default: <app>-database
     std::string database{};         // overrides the database named in that Secret
-    std::vector<int64_t> shards{};  // the shards, each of which also gets a few writes
-    // If set, the pod publishes this burst instead of records. Its `queue` is the name in RabbitMQ.
+    std::vector<int64_t> shards{};  // the numbers of the shards that also get a few test writes
+    // If set, the pod only publishes this burst of messages. `queue` is the name in RabbitMQ.
     std::optional<api::ChaosBurst> burst{};
-    bool flushCache = false;  // if true, the pod flushes the cache instead of writing records
+    bool flushCache = false;  // if true, the pod only flushes the cache
 };
 
-// A copy of a web pod, whose connections to some servers pass a relay (pods/twin.h).
+// The twin: a copy of a web pod that connects to `servers` through a relay (pods/twin.h).
 struct Twin {
     struct Server {
-        std::vector<std::string> names;  // the relay connects to the first
+        std::vector<std::string> names;  // the server's host names; the relay connects to the first
         int64_t port = 0;
     };
     base::Json podTemplate{};
@@ -55,7 +55,8 @@ struct Twin {
     std::vector<Server> servers{};
 };
 
-// Makes the pod keep a disturbance in force at the twin's relay.
+// The settings of a pod that injects a Dependency fault. It tells the relay in the Twin pod at
+// `address` to disturb the connections that pass through.
 struct Disturb {
     std::string address{};
     std::string effect{};
@@ -63,7 +64,7 @@ struct Disturb {
 };
 
 struct PodRequest {
-    std::string name{};  // podName, stepName or ledgerName of the run
+    std::string name{};  // from podName(), stepName() or ledgerName()
     std::string namespace_{};
     std::string runName{};
     std::string runUid{};
@@ -83,10 +84,10 @@ struct PodRequest {
     bool mustAvoid = false;  // makes avoidNodes and avoidZones a hard requirement
     std::vector<std::string> imagePullSecrets{};
     std::vector<api::Toleration> tolerations{};
-    std::map<std::string, std::string> nodeSelector{};  // used if `overrides` has none
+    std::map<std::string, std::string> nodeSelector{};  // ignored if `overrides` has a selector
     api::Platform platform{};
     api::ChaosRequest http{};
-    int64_t fallbackStatus = 0;  // as in topology::App
+    int64_t fallbackStatus = 0;  // the load balancer's fallback status code; 0 if it has none
     std::string fallbackBody{};
     std::vector<api::ChaosJourney> journeys{};
     api::Overrides overrides{};

@@ -17,8 +17,9 @@ struct DependencyServices {
     int64_t port = 0;
 };
 
-// Returns the Services of each dependency. One that the application lacks costs only an unused
-// port.
+// Returns the Service name suffixes and the port of each dependency. In the twin (a copy of a web
+// pod), these Service names point at a relay container, which injects the fault. It is harmless to
+// list a Service that the application lacks: the relay then gets no connections for it.
 const std::map<std::string, DependencyServices>& servicesOfDependencies() {
     static const std::map<std::string, DependencyServices> kAll{
         {"Database", {{"-pg-rw", "-pg-ro", "-pooler"}, 5432}},
@@ -52,7 +53,7 @@ base::Json relayContainer(const PodRequest& request, const base::Json& args) {
             {"securityContext", context}};
 }
 
-// Kubernetes counts this sysctl as safe, so PodSecurity `restricted` allows it.
+// Lets the pod listen on ports below 1024, with a sysctl that PodSecurity `restricted` allows.
 void allowLowPorts(base::Json& spec) {
     constexpr const char* kName = "net.ipv4.ip_unprivileged_port_start";
     auto sysctls = base::Json::array({{{"name", kName}, {"value", "0"}}});
@@ -89,8 +90,8 @@ std::vector<Twin::Server> serversOf(const api::ChaosDependency& dependency, cons
 
 base::Json twinSpec(const PodRequest& request, const Twin& twin) {
     auto spec = twin.podTemplate.value("spec", base::Json::object());
-    // Spread rules count web pods, which the twin is not. Readiness gates would wait for a load
-    // balancer to add the twin.
+    // The twin is a copy of a web pod, but is not part of the web tier. So it needs no spread
+    // rules, and its readiness gates would wait in vain for a load balancer to add it.
     spec.erase("topologySpreadConstraints");
     spec.erase("readinessGates");
     if (base::at(spec, "/affinity/podAntiAffinity") != nullptr) {
@@ -107,8 +108,8 @@ base::Json twinSpec(const PodRequest& request, const Twin& twin) {
             allowLowPorts(spec);
         }
     }
-    // The relay's entries come first. The first alias of a name wins, and the application's init
-    // containers may need the server.
+    // Put the aliases and the init container of the relay (the proxy that injects the fault) first.
+    // A name's first alias wins, and the application's init containers may already need the relay.
     auto initContainers = base::Json::array({relayContainer(request, args)});
     for (const auto& [field, items] :
          {std::pair("hostAliases", &aliases), std::pair("initContainers", &initContainers)}) {

@@ -1,6 +1,6 @@
-// The twin of a Dependency fault is a copy of a web pod that only the run's probe visits. Its
-// `hostAliases` point the names of one dependency at a relay in the same pod (probe/relay.h). The
-// fault therefore needs no privileges, and deleting the pod reverts it.
+// The twin is a copy of a web pod in which a Dependency fault is injected. Only the run's probe
+// sends requests to it. Its `hostAliases` point the names of one dependency at a relay in the same
+// pod (probe/relay.h). The fault therefore needs no privileges, and deleting the pod reverts it.
 #pragma once
 
 #include <string>

@@ -11,7 +11,7 @@ namespace chaos::predict {
 
 using faults::Refusal;
 
-// Returns a refusal if the run may not disturb the application.
+// Returns a refusal if the application is off limits, for example because it has not opted in.
 std::optional<Refusal> permission(const run::Run& run, const run::Seen& seen);
 
 // Returns a refusal if the spec cannot give a result in any cluster state: its expectations are
@@ -22,7 +22,7 @@ std::optional<Refusal> feasibility(const run::Run& run, const run::Site& site);
 // autoscaler that it lacks.
 std::optional<Refusal> answerable(const run::Run& run, const run::Seen& seen);
 
-// Returns the run's fault, which is faults::none() for a control run, or null for an unknown type.
+// Returns the run's fault, or null for an unknown type. A run without a fault gets faults::none().
 const faults::Fault* faultOf(const run::Run& run);
 
 }  // namespace chaos::predict

@@ -8,15 +8,17 @@
 namespace chaos::probe {
 namespace {
 
-// How long the counts must stay unchanged. A rising count may pass through the expected number.
+// How long the application's counters must stay unchanged to be final. A counter that is still
+// rising may match the expected number only in passing.
 constexpr std::chrono::milliseconds kCountsSteadyFor{2500};
 constexpr std::chrono::seconds kReadCountsWithin{25};
-// How long the probe keeps running after the check passes. Its log is deleted with the pod.
+// How long the probe stays after the check passes, so that the controller can still read its log.
 constexpr std::chrono::seconds kStayAfterPassing{20};
-// A generous limit. The kubelet ends the process earlier, when the pod's grace period is over.
+// A generous limit on repeating the check. The pod's grace period normally ends the process first.
 constexpr std::chrono::hours kRepeatAtMost{3};
 
-// Returns the capture name of a count. The colon avoids a collision with the user's placeholders.
+// Returns the name of the journey variable that captures a number from a response, such as a count
+// of orders. The colon keeps the name from clashing with the user's variables.
 std::string nameOfCount(size_t index) {
     return "count:" + std::to_string(index);
 }

@@ -1,5 +1,6 @@
-// The closing check is a journey that the probe repeats after the load, at one request a second.
-// The controller judges the attempts, because only it knows the journeys of all the run's pods.
+// The closing check verifies the application's data after the load has ended. Once a second, the
+// probe pod sends a request of a journey (a scripted visit) that reads, say, the number of orders.
+// The chaos controller judges that number, because only it knows how many orders all probes placed.
 #pragma once
 
 #include <functional>
@@ -14,15 +15,14 @@ namespace chaos::probe {
 
 class ClosingCheck {
   public:
-    // `target` supplies the load's host, port, headers and fallback. `clock` must outlive the
-    // check.
+    // `target` has the load's options, such as its host and port. `clock` must outlive the check.
     ClosingCheck(LoadOptions target, Script script, const base::Clock& clock);
 
-    // Reads the initial counts, before the load starts. Fails if they are unreadable or keep
-    // changing.
+    // Reads the numbers that the check compares, such as a count of orders, before the load starts.
+    // Fails if they are unreadable or changing.
     base::Status readCountsBefore();
-    // Repeats the check and writes each attempt, until it has passed for long enough for the
-    // controller to read the result. `succeeded` has the number of successes of each journey.
+    // Repeats the check and passes each result to `write`. It stops 20 s after the check passes, so
+    // that the controller can read the result. `succeeded` counts each journey's successes.
     void repeat(const std::map<std::string, int64_t>& succeeded,
                 const std::function<void(const std::string&)>& write);
 

@@ -11,7 +11,7 @@ namespace {
 
 constexpr size_t kLongestEntity = 12;
 
-// Returns the code point of the reference `name`, the text between '&' and ';', or 0 if unknown.
+// Returns the code point of an HTML entity, given as "amp" or "#38", or 0 if it is unknown.
 uint32_t codePointOfEntity(std::string_view name) {
     static const std::map<std::string_view, uint32_t> kNamed{
         {"amp", '&'},   {"lt", '<'},   {"gt", '>'},  {"quot", '"'},

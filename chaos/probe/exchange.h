@@ -10,11 +10,11 @@ struct Exchange {
     std::string body = {};
     int expectStatus = 0;         // 0 accepts any status below 400
     std::string expectBody = {};  // text that the response body must contain
-    // The load balancer's static response, which always counts as a failure. 0 means that there is
-    // none.
+    // The status code of the load balancer's static fallback response, or 0 if there is none. That
+    // response always counts as a failure.
     int fallbackStatus = 0;
     std::string fallbackBody = {};
-    bool redirectsFail = false;  // without `expectStatus`, only 2xx is a success
+    bool redirectsFail = false;  // if true and `expectStatus` is 0, only 2xx is a success
 };
 
 }  // namespace chaos::probe

@@ -11,7 +11,8 @@ namespace chaos::probe {
 
 using Headers = std::map<std::string, std::string>;
 
-// Each line is "NAME: VALUE". Rejects anything that could change where a request ends.
+// Each line is "NAME: VALUE". Rejects control characters, and headers such as Content-Length that
+// could change where a request ends.
 base::Result<Headers> parseHeaders(const std::vector<std::string>& lines);
 
 }  // namespace chaos::probe

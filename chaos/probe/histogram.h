@@ -17,13 +17,13 @@ class Histogram {
     void merge(const Histogram& other);
 
     int64_t count() const { return count_; }
-    // Returns the smallest bucket edge that at least `share` (0..1] of the values do not exceed, or
-    // 0 if the histogram is empty.
+    // Returns the quantile for `share` in (0, 1], such as 0.99, rounded up to its bucket's upper
+    // edge. Returns 0 if the histogram is empty.
     Micros quantile(double share) const;
 
     // Returns the counts of the non-empty buckets, by bucket index.
     const std::map<int, int64_t>& buckets() const { return buckets_; }
-    // Adds an entry of buckets(). Returns false and adds nothing if the index or count is invalid.
+    // Adds `count` values to bucket `index`. Returns false and adds nothing if either is invalid.
     bool addBucket(int index, int64_t count);
 
     bool operator==(const Histogram&) const = default;

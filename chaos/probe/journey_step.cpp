@@ -80,7 +80,7 @@ std::optional<std::string> valueInText(const std::string& body,
         return std::nullopt;
     }
     const auto begin = marker + capture.after.size();
-    if (capture.until.empty()) {  // the closing check's counts have no end marker
+    if (capture.until.empty()) {  // without an end marker, the captured value is a number
         return numberAt(std::string_view(body).substr(begin));
     }
     const auto end = body.find(capture.until, begin);
@@ -140,7 +140,7 @@ StepRequest requestOfStep(const api::JourneyStep& step, const Values& values, co
     out.exchange.method = step.method;
     out.exchange.expectStatus = static_cast<int>(step.expectStatus.value_or(0));
     out.exchange.expectBody = filledIn(step.expectBody, values, unescaped);
-    // An unexpected redirect is a failure, because visitors without a session are redirected.
+    // An unexpected redirect is a failure, as it can mean that the visitor has lost the session.
     out.exchange.redirectsFail = step.expectLocation.empty();
     const bool readsBody = std::ranges::any_of(step.captures, [](const api::JourneyCapture& one) {
         return one.cookie.empty() && one.header.empty();
@@ -157,8 +157,8 @@ bool captureValues(const api::JourneyStep& step, const std::string& path, const 
             return false;
         }
         values[capture.name] = value;
-        // If the value is a link, also store its target under "/{{name}}", the path of a step that
-        // follows the link.
+        // If the value is a link, also store the link's path and query. For a capture named `next`,
+        // the key is "/{{next}}", and a later step with the path "/{{next}}" follows the link.
         const auto followedBy = "/{{" + capture.name + "}}";
         const bool mayBeRelative = base::lowerCase(capture.header) == "location";
         if (const auto target = targetOfLink(value, mayBeRelative ? path : "")) {

@@ -16,7 +16,7 @@
 
 namespace chaos::probe {
 
-using Values = std::map<std::string, std::string>;  // by placeholder
+using Values = std::map<std::string, std::string>;  // placeholder values, by name
 
 struct StepRequest {
     std::string path;
@@ -37,11 +37,11 @@ struct Reply {
 StepRequest requestOfStep(const api::JourneyStep& step, const Values& values, const Headers& common,
                           const CookieJar& cookies);
 
-// Adds the step's captures to `values`. Returns false if one is missing. `path` is the request's.
+// Adds to `values` each value that `step.captures` selects from the reply. Returns false if one is
+// missing. `path` is the path that was requested.
 bool captureValues(const api::JourneyStep& step, const std::string& path, const Reply& reply,
                    const CookieJar& cookies, Values& values);
 
-// Returns the response's Location header, or "" if it has none.
 std::string locationOf(const Reply& reply);
 
 // Whether the response matches the step's `expectLocation`. True if the step sets none.

@@ -17,7 +17,8 @@ const api::JourneyStep& stepAt(const api::ChaosJourney& journey, size_t index) {
                                         : journey.steps.at(index - journey.login.size());
 }
 
-// Sites answer a lost session in many ways: with a redirect, 401, 403, 419, 422 or the login page.
+// Whether a response may mean that the session was logged out: any 4xx except 429, or an unexpected
+// response, such as a redirect or the login page.
 bool suggestsLostSession(Outcome outcome, unsigned status) {
     return outcome == Outcome::Unexpected || (outcome == Outcome::Status4xx && status != 429);
 }
@@ -38,7 +39,8 @@ Journeys::Micros Journeys::Track::workOf(size_t count) const {
     return loginCost.value_or(Micros(0)) * static_cast<int64_t>(count);
 }
 
-// Returns how many requests would be in flight now if none had waited for a session.
+// Returns how many sessions the journey needs. That is the number of requests that would be in
+// flight now if no request had waited for a free session.
 size_t Journeys::Track::sessionsNeeded(Micros now) const {
     if (unanswered.empty()) {
         return 0;
@@ -60,8 +62,7 @@ Journeys::Journeys(const std::vector<Script>& scripts, Headers common, std::stri
     }
 }
 
-// Picks the next journey by smooth weighted round robin, so that a short fault also meets rare
-// ones.
+// Picks the next journey by smooth weighted round robin, which spreads rare journeys evenly.
 size_t Journeys::nextByWeight() {
     int64_t total = 0;
     for (auto& track : tracks_) {
@@ -79,8 +80,8 @@ void Journeys::due(Micros intended) {
     ++tracks_[index].requestsDue;
 }
 
-// Returns the visit for the journey's oldest waiting request, or null if it must wait for a
-// session.
+// Returns the visit (one pass through the journey) that sends the journey's oldest waiting request.
+// Returns null if that request must wait for a session.
 std::shared_ptr<Journeys::Visit> Journeys::visitFor(size_t index, Micros now) {
     const auto paused = std::ranges::find_if(
         betweenSteps_, [&](const std::shared_ptr<Visit>& one) { return one->track == index; });
@@ -161,13 +162,14 @@ std::optional<Journeys::Call> Journeys::next(Micros now) {
     return std::nullopt;
 }
 
-// Checks the redirect and the captures of a response whose status and body are as expected.
+// Finishes checking a response whose status and body are as expected. Checks its redirect, and
+// extracts the values that later steps of the journey use.
 Outcome Journeys::judge(const Call& call, const Reply& reply) {
     auto& visit = *call.visit;
     const auto& journey = tracks_[visit.track].script.journey;
     const auto& step = stepAt(journey, visit.step);
     const auto& path = call.request.path;
-    // The steps after a login show whether it worked, so its own redirects need no check.
+    // Redirects during the login may lead to the login page. Later steps show whether it worked.
     const bool redirected = visit.step >= journey.login.size() && isRedirect(reply.status);
     if (!hasExpectedLocation(step, path, reply, visit.values) ||
         (redirected && leadsToLogin(locationOf(reply), path, journey, step)) ||
@@ -180,8 +182,8 @@ Outcome Journeys::judge(const Call& call, const Reply& reply) {
     return Outcome::Ok;
 }
 
-// Whether the site rejected a login although another session has worked. Without a working session,
-// the site itself may be broken.
+// Whether the site rejected this login. That is assumed only if an earlier login gave a working
+// session, because otherwise the whole site may be broken.
 bool Journeys::isRejectedLogin(const Visit& visit, Outcome outcome) const {
     const auto& track = tracks_[visit.track];
     return visit.step < track.script.journey.login.size() &&

@@ -1,5 +1,5 @@
-// Decides which request an open-loop load sends next, when the load consists of journeys (sequences
-// of requests by one visitor). The class does no I/O, reads no clock, and is not thread-safe.
+// Decides which request a load test sends next, when the load consists of journeys (sequences of
+// requests by one visitor). The class does no I/O, reads no clock, and is not thread-safe.
 //
 //   journeys.due(intended);                      // at the load's fixed rate
 //   while (auto call = journeys.next(now)) { send it }
@@ -8,16 +8,18 @@
 // A due request continues a journey whose last step succeeded, or begins a new one, chosen by
 // weight. The request rate therefore does not depend on the number of steps.
 //
-// A session serves one journey at a time, and is then reused. If all sessions are busy, another
-// visitor logs in. Logins are expensive, so several run at once only while the unanswered requests
-// need more sessions than exist. Requests that may merely be queued behind those logins do not
-// count, or each login would cause more. Other requests wait for a session, and their timeout
-// starts when they get one. If no further login is allowed, journeys share a session and are
-// counted, because sending less would hide the site's errors. While there is no session at all, one
-// login runs, and requests fail if they wait longer than their timeout.
+// A session (the cookies and values of one login) serves one journey at a time, and is then reused.
+// If all sessions are busy, another visitor logs in. Logins are expensive, so several run at once
+// only while the unanswered requests need more sessions than exist. A login also slows other
+// requests down. That delay does not count as a need for sessions, or logins would cause more.
 //
-// Sites limit logins. A login that is rejected while other sessions work is therefore no failure.
-// The request is resent with a shared session, and no visitor logs in for a minute.
+// A request without a session waits for one, and its timeout starts only when it is sent. If no
+// further login is allowed, journeys share a session, because a lighter load would hide the site's
+// errors. The Recorder counts that sharing. While there is no session at all, one login runs, and
+// requests fail if they wait longer than their timeout.
+//
+// Sites limit the rate of logins, so a rejected login is no failure while other sessions work. The
+// journey then uses a shared session, and no visitor logs in for a minute.
 #pragma once
 
 #include <chrono>
@@ -43,9 +45,9 @@ inline constexpr std::chrono::seconds kMaxLoginWork{6};
 
 struct Script {
     api::ChaosJourney journey;
-    Values secrets = {};  // by placeholder, such as "secret.password"
-    // Called when a journey ends, with its captured values. `failure` names the failed step and its
-    // outcome, and is empty on success.
+    Values secrets = {};  // secret values by placeholder name, such as "secret.password"
+    // Called when a journey ends, with the values extracted from its responses. `failure` names the
+    // failed step and its outcome, and is empty on success.
     std::function<void(const std::string& failure, const Values& values)> onEnd = {};
 };
 
@@ -70,8 +72,8 @@ class Journeys {
     void due(Micros intended);
     // Returns the next request to send, if any. Also records requests that timed out while waiting.
     std::optional<Call> next(Micros now);
-    // Returns the request's outcome, which also depends on the values that it had to capture.
-    // Returns nullopt if the request was queued again.
+    // Returns the request's outcome. A response that lacks a value that the step must extract, such
+    // as a token, is a failure. Returns nullopt for a rejected login, which is queued again.
     std::optional<Outcome> finished(const Call& call, const Reply& reply, Micros now,
                                     base::WallTime wall);
 
@@ -90,11 +92,14 @@ class Journeys {
         size_t logins = 0;                                    // the number of logins in progress
         size_t loginLimit = kMaxLogins;
         size_t requestsDue = 0;
-        // The steps in flight. Each key is `requestsDue` at the time of sending, and each value is
-        // the time until which logins may delay the step.
+        // The requests in flight, except logins. The key is `requestsDue` when the request was
+        // sent, so sessionsNeeded() can count the requests that have come due since the oldest. The
+        // value is the time until which the request may be slow merely because of logins.
         std::multimap<size_t, Micros> unanswered = {};
-        std::optional<Micros> loginCost = {};  // the slowest step of the quickest login
-        Micros noLoginBefore{0};               // no login starts earlier, unless no session is left
+        // The estimated server time of one login. Each successful login is measured by its slowest
+        // step, and this is the lowest measurement.
+        std::optional<Micros> loginCost = {};
+        Micros noLoginBefore{0};  // no login starts before this time, unless no session is left
 
         size_t sessionsNeeded(Micros now) const;
         bool mayAddLogin() const;

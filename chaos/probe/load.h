@@ -47,20 +47,19 @@ struct LoadOptions {
     int newConnectionEvery = 5;
     size_t keptConnections = 16;
     Exchange exchange{};
-    std::vector<Script> journeys{};  // if set, replaces `path`, `timeout` and most of `exchange`
+    std::vector<Script> journeys{};  // if set, these request sequences replace the single request
 };
 
 class Load {
   public:
-    // `recorder` and `clock` outlive the load.
+    // `recorder` and `clock` must outlive the load.
     Load(LoadOptions options, Recorder& recorder, const base::Clock& clock);
     ~Load();
     Load(const Load&) = delete;
     Load& operator=(const Load&) = delete;
 
-    // Sends the load until the duration is over or stop() is called, and all requests have
-    // finished. `onStart` is called before the first request, with the wall time of the recorder's
-    // zero.
+    // Sends the load until the duration is over or stop() is called, and then waits for open
+    // requests. `onStart` is called first, with the wall time from which the recorder counts.
     void run(const std::function<void(base::WallTime)>& onStart = {});
     void stop();
 

@@ -5,12 +5,13 @@
 namespace chaos::probe {
 namespace {
 
-// How much earlier a later request must finish to count as overtaking. Requests that wait for a
-// lock may poll for the result only once a second.
+// A request is "overtaken" if one that started later finished at least this long before it. The
+// margin is over a second, because requests that wait for the same lock may retry only once a
+// second, and so finish up to a second apart.
 constexpr std::chrono::milliseconds kOvertakingMargin{1200};
 constexpr std::chrono::milliseconds kSlowRequest{500};
 constexpr int64_t kSlowInARow = 4;
-// How long fast requests are remembered. This is longer than any journey's timeout.
+// How long fast requests are remembered. This is longer than the timeout of any test request.
 constexpr std::chrono::seconds kQuickRemembered{12};
 
 }  // namespace

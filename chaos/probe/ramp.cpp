@@ -3,7 +3,8 @@
 namespace chaos::probe {
 namespace {
 
-// Latency counts from when a request was due, so a late probe can exceed the bound by itself.
+// Whether the probe's own lateness spoiled this second. Latency counts from when a request was due,
+// so a late probe can exceed the latency limit even if the application is fast.
 bool distortedByProbe(const Ramp& ramp, const Second& second) {
     return second.blind() ||
            (second.latency.quantile(0.99) > ramp.maxP99 && 2 * second.lateMs > ramp.maxP99.count());

@@ -1,6 +1,7 @@
-// Computes when each request of a load ramp is due, and whether a step stayed within its bounds.
-// The probe stops at the first step that did not, so an overload ends even if the controller is
-// down. The controller repeats the judgement on the probe's log.
+// A load ramp raises the request rate in steps. This file computes when each request is due, and
+// whether a step kept its latency and error limits. The probe stops at the first step that did not,
+// so an overload ends even if the chaos controller is down. The controller later judges the steps
+// again from the probe's log.
 #pragma once
 
 #include <chrono>
@@ -27,10 +28,11 @@ struct JudgedStep {
     StepOutcome outcome = StepOutcome::Held;
 };
 
-// When request `index` is due, if step N sends N times `stepRate` requests per second.
+// Returns when request `index` is due, counted from the ramp's start. Step N sends N times
+// `stepRate` requests per second.
 std::chrono::microseconds dueInRamp(int64_t index, int64_t stepRate, int64_t stepSeconds);
 
-// The completed steps, up to and including the first one that did not hold.
+// Returns the results of the completed steps, up to and including the first that was not sustained.
 std::vector<JudgedStep> judgeSteps(const Ramp& ramp, const std::vector<Second>& seconds);
 
 }  // namespace chaos::probe

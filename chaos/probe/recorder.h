@@ -1,12 +1,12 @@
-// Aggregates requests into seconds, and writes each second once all of its requests have finished.
-// The caller passes all times, counted from the probe's start. Not thread-safe.
+// Aggregates the probe's requests by second, and outputs each second through `write` once all of
+// its requests have finished. All times are counted from the probe's start. Not thread-safe.
 //
 // If the probe itself stalls, late() marks the seconds that it slept through and those whose
 // responses it may have read late. Such seconds must not count against the service.
 //
-// The gap is the longest time between two successes. For requests it is measured between their
-// starts, because a late response still served the visitor. For writes it is measured between
-// acknowledgements (Gaps::BetweenAnswers).
+// Each second also reports its gap, the longest time between two successes. For HTTP requests it is
+// measured between their starts, because a late response still served the visitor. For test writes
+// it is measured between acknowledgements (Gaps::BetweenAnswers).
 //
 // The recorder keeps one entry per request of the unwritten seconds, so at most rate × timeout.
 #pragma once
@@ -35,9 +35,10 @@ class Recorder {
     // Records the status code of a 4xx or 5xx response. Call it before finished().
     void answeredWith(Micros intended, int64_t statusCode);
     void reconnected(Micros intended);
-    // Counts a journey or a step in the second of its last request. Call it before finished().
+    // Counts one result under `name`, such as that of a user journey (a scripted visit) or its
+    // step. It goes into the second that contains `intended`. Call it before finished().
     void tally(Micros intended, const std::string& name, bool failed);
-    // Marks every unwritten second, to record that the probe has fallen behind by `by`.
+    // Marks every unwritten second with `by`, the time by which the probe itself has fallen behind.
     void late(Micros by);
     // Writes, in order, every second before `now` whose requests have finished. All requests that
     // are due before `now` must have been sent.

@@ -59,12 +59,12 @@ bool leadsToLogin(const std::string& location, const std::string& from,
                   const api::ChaosJourney& journey, const api::JourneyStep& step) {
     const auto target = targetOfLink(location, from).value_or("/");
     const auto page = pageOf(target);
-    // A successful form may redirect to the home page or to itself, even if the login form is
-    // there.
+    // A redirect to the home page, the same page or the expected page is no sign of a lost session,
+    // even if that page has the login form.
     if (page.empty() || page == pageOf(from) || page == pageOf(step.expectLocation)) {
         return false;
     }
-    // Only pages up to the submission of the credentials are login pages. Later ones are not.
+    // Only pages that the login visits up to the submission of the credentials are login pages.
     bool isLoginPage = false;
     for (const auto& one : journey.login) {
         isLoginPage = isLoginPage || page == pageOf(one.path);

@@ -16,8 +16,8 @@ bool isRedirect(unsigned status);
 // given. Returns nullopt for any other link, or one with characters that a request cannot have.
 std::optional<std::string> targetOfLink(std::string_view link, std::string_view from = {});
 
-// Whether `location` begins with `expected`, a URL or a path. A lone "/" matches only the home
-// page.
+// Whether a redirect from the path `from` to `location` has a target that begins with `expected`, a
+// URL or a path. If `expected` is "/", only the home page matches.
 bool leadsTo(const std::string& location, const std::string& from, const std::string& expected);
 
 // Whether the step's redirect to `location` sends the visitor back to the journey's login form.

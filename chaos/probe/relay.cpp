@@ -92,8 +92,8 @@ using RelayEffect = Disturbance::Effect;
 
 // The buffer limit of each direction. Beyond it the relay stops reading, and TCP slows the sender.
 constexpr size_t kMaxQueuedBytes = 262'144;
-// A reset counts as a disturbance only if the connection was used this recently. Resetting an idle
-// pooled connection says nothing about the requests.
+// A connection that the relay resets counts as disturbed only if it was used this recently, because
+// resetting an idle pooled connection affects no request.
 constexpr std::chrono::seconds kRecentlyUsed{10};
 
 RelayLink::RelayLink(Socket client, const RelayRoute& route, Disturbance& disturbance)
@@ -132,7 +132,7 @@ void RelayLink::advance() {
         return;
     }
     const bool silent = disturbance_.effect == RelayEffect::Silence;
-    // Also reset when a client gives up on a silent server, or its socket would stay open.
+    // Also reset if the client closes during a silence, or the relay's socket would stay open.
     if (disturbance_.effect == RelayEffect::Reset || (silent && requests_.ended)) {
         return reset();
     }
@@ -141,7 +141,8 @@ void RelayLink::advance() {
         read(responses_);
     }
     if (silent) {
-        // This wait keeps the link alive if both queues are full. disturbanceChanged() cancels it.
+        // This object lives only while a handler refers to it, and with both queues full no read is
+        // pending. An endless timer keeps it alive, until disturbanceChanged() cancels the timer.
         awaitTime(Clock::time_point::max());
     } else if (connected_) {
         write(requests_);
@@ -331,7 +332,7 @@ struct Relay::Impl {
         until = std::chrono::steady_clock::now() + std::chrono::seconds(order.durationSeconds);
         disturbance.delay = std::chrono::milliseconds(order.delayMilliseconds);
         setEffect(kEffects.at(order.effect));
-        // The client sends nothing after its order, so this wait ends when the client disconnects.
+        // The client sends nothing after its command, so this wait ends when it disconnects.
         client->socket.async_wait(RelayLink::Socket::wait_read, [this, client](const RelayError&) {
             if (commander == client) {
                 endDisturbance();

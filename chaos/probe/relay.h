@@ -1,9 +1,9 @@
-// The TCP relay between the copy of a web pod and one of its dependencies.
+// The TCP relay of a `Dependency` fault, between a copy of a web pod and a server that it uses.
 //
-// The relay forwards bytes unchanged, including TLS, until a client sends an orderLine() to its
-// control port. The disturbance ends when that client disconnects or the duration is over, so it
-// cannot be left behind. Meanwhile the client receives probe log lines (samples.h) with the number
-// of disturbed connections. Only stop() may be called from another thread.
+// The relay forwards bytes unchanged, including TLS, until a control client sends an orderLine() to
+// the control port. It then delays, silences or resets the connections, and sends their count to
+// that client as log lines (samples.h). This ends when the client disconnects or the duration is
+// over, so a fault cannot be left behind. Only stop() may be called from another thread.
 #pragma once
 
 #include <chrono>
@@ -26,7 +26,7 @@ struct RelayRoute {
 
 struct RelayOptions {
     std::vector<RelayRoute> routes;
-    std::string token;  // the token that an order must contain
+    std::string token;  // the token that a command on the control port must contain
     uint16_t controlPort = kRelayControlPort;
 };
 

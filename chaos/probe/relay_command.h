@@ -1,12 +1,13 @@
-// The probe's two subcommands for a Dependency fault: `relay` is the sidecar of the copy of a web pod,
-// and `disturb` keeps that relay's disturbance in force for as long as it runs.
+// The probe's subcommands for a Dependency fault. `relay` is a sidecar in a copy of a web pod, and
+// forwards that pod's connections to a dependency, such as the database. As long as `disturb` runs,
+// the relay applies the fault to those connections.
 #pragma once
 
 #include <optional>
 
 namespace chaos::probe {
 
-// Runs the subcommand and returns its exit code, or nullopt if the arguments name neither.
+// Runs `relay` or `disturb` and returns its exit code. Returns nullopt for any other subcommand.
 std::optional<int> runRelayCommand(int argc, char** argv);
 
 }  // namespace chaos::probe

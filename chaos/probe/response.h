@@ -9,9 +9,9 @@
 
 namespace chaos::probe {
 
-// A body that is searched as it arrives, so that slow responses take little memory at any length.
+// Searches a response body for a text as it arrives, so that a long body takes little memory.
 struct SearchedBody {
-    std::string_view missing;  // the expected text, until it is found
+    std::string_view missing;  // the text to search for; empty once it has been found
     std::string tail;          // the last bytes received, in which a match may have begun
     size_t headSize = 0;
     std::string head;  // the first `headSize` bytes of the body

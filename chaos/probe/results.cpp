@@ -1,4 +1,4 @@
-// Declares the results of a ledger that the status of a ChaosRun keeps.
+// Declares the status fields of a ChaosRun that hold the results of its test writes and messages.
 #include "chaos/probe/samples.h"
 
 namespace chaos::probe {

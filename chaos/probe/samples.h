@@ -1,5 +1,6 @@
-// The probe's results for each second, and their format: JSON lines on standard output, which the
-// controller reads from the pod's log.
+// The results of the probe, the pod that sends a run's test requests. The probe prints JSON lines,
+// which the controller reads from the pod's log: a header, a line for each second (see the struct
+// Second), and a last line. "latency" is a histogram of [bucket, count] pairs.
 //
 //   {"probe":1,"startedAt":"2026-01-31T12:00:00.000000Z","target":"http://shop.ns.svc/",
 //    "requestsPerSecond":100,"timeoutMilliseconds":2000}
@@ -7,15 +8,16 @@
 //    "lastErrorMs":140,"gapMs":30,"gapEndMs":150,"latency":[[120,90],[121,8]]}
 //   {"end":"Duration"}
 //
-// A ledger (ledger/ledger.h) reports its writes in the same way, and adds each read-back's result:
+// The ledger (ledger/ledger.h) detects lost writes. It reports its test writes in the same format,
+// and adds a line each time it reads them back:
 //   {"readBack":"2026-01-31T12:00:05.000000Z","acknowledged":250,"lost":0}
 //
-// Lines about an address other than the target carry its name, as in "view":"loadBalancer". The
-// first line lists the views in order: {"views":["loadBalancer","web"]}
+// A view is an address that is probed besides the target. Its lines have a field such as
+// "view":"loadBalancer". The header lists the views in order: {"views":["loadBalancer","web"]}
 //
-// With journeys, each second has the total and failed counts of the journeys and steps that ended:
-// "tallies":{"order":[5,1],"order/pay":[5,1]}. A Dependency fault's pod reports the disturbed
-// connections: {"relayed":12}. Each attempt of a closing check has a line too:
+// With journeys (scripted visits), each second has [total, failed] for the journeys and steps that
+// ended: "tallies":{"order":[5,1],"order/pay":[5,1]}. A Dependency fault's pod reports how many
+// connections it disturbed: {"relayed":12}. Each ClosingAttempt (see below) has a line too:
 // {"closing":{"counted":[571],"steady":true}}
 //
 // "lateMs" is how late the probe began a request. Above half a second the probe itself stalled, and
@@ -44,9 +46,9 @@
 namespace chaos::probe {
 
 // The outcome of a request. Only 2xx and 3xx are Ok, because a 404 does not serve a visitor.
-//   Refused: a server that does not use HTTP returned an error.
+//   Refused: PostgreSQL or RabbitMQ answered a test write or message with an error.
 //   Unexpected: the status or the body is not what the experiment expects (exchange.h).
-//   Fallback: the load balancer sent its static response.
+//   Fallback: the load balancer sent its static fallback response in place of the application's.
 enum class Outcome {
     Ok,
     Resolve,
@@ -65,10 +67,10 @@ const char* name(Outcome outcome);
 // A successful response counts as slow if it takes longer than this.
 inline constexpr std::chrono::milliseconds kSlow{1000};
 
-// If the probe begins a request later than this, its results for that second count as unobserved.
+// If the probe starts a request more than this behind schedule, that second counts as unobserved.
 inline constexpr std::chrono::milliseconds kBlind{500};
 
-inline constexpr size_t kMaxViews = 32;  // further views count as malformed lines
+inline constexpr size_t kMaxViews = 32;  // the parser counts any further View's lines as malformed
 inline constexpr size_t kMaxShardAccounts = 256;
 
 struct Header {
@@ -94,15 +96,15 @@ struct Second {
     std::map<int64_t, int64_t> statusCodes;     // the counts of failed responses, by status code
     std::optional<int64_t> firstErrorMs;        // when the first failed request was due
     std::optional<int64_t> lastErrorMs;
-    std::optional<int64_t> gapEndMs;  // the success that ended `gapMs`; empty if none has yet
+    std::optional<int64_t> gapEndMs;  // when a success ended the `gapMs` period; empty if none did
     int64_t slow = 0;                 // successes that took longer than kSlow
     std::optional<int64_t> firstSlowMs;
     std::optional<int64_t> lastSlowMs;
-    int64_t gapMs = 0;        // the longest time between two successes that overlaps this second
-    int64_t reconnected = 0;  // stale keep-alive connections replaced before a response began
+    int64_t gapMs = 0;  // the longest time without a success; it may begin in an earlier second
+    int64_t reconnected = 0;  // how often a keep-alive connection was found closed and was replaced
     int64_t lateMs = 0;       // the longest delay between a request's due time and its start
     Histogram latency;        // the latency of successes, counted from their due times
-    std::map<std::string, Tally> tallies = {};  // by JOURNEY and JOURNEY/STEP
+    std::map<std::string, Tally> tallies = {};  // counts by journey ("order") or step ("order/pay")
 
     int64_t ok() const { return outcomes[static_cast<size_t>(Outcome::Ok)]; }
     int64_t failed() const { return sent - ok(); }
@@ -121,7 +123,8 @@ struct ShardAccount {
     void declare(api::StatusFields& f);
 };
 
-// The result of a ledger reading its records back. The counts are meaningless if `problem` is set.
+// The result of checking that all acknowledged test writes still exist. The counts are meaningless
+// if `problem` is set.
 struct ReadBack {
     base::WallTime at;  // when the read began; it covers all writes acknowledged by then
     int64_t acknowledged = 0;
@@ -132,14 +135,15 @@ struct ReadBack {
     bool operator==(const ReadBack&) const = default;
 };
 
-// How far a queue burst has got (ledger/burst.h). Times count from its first message.
+// The progress of a QueueBurst, which publishes many messages at once (ledger/burst.h). Times count
+// from its first message.
 struct BurstProgress {
     int64_t published = 0;  // the messages that the broker confirmed
     int64_t publishMilliseconds = 0;
     int64_t backlogBefore = 0;
     int64_t backlogPeak = 0;
     int64_t backlogLast = 0;
-    int64_t waitingMilliseconds = 0;  // the last time that the backlog was known to be there
+    int64_t waitingMilliseconds = 0;  // when the backlog was last seen above `backlogBefore`
     std::optional<int64_t> clearedMilliseconds = {};
     int64_t consumersBefore = 0;
     int64_t consumersPeak = 0;
@@ -150,10 +154,10 @@ struct BurstProgress {
     void declare(api::StatusFields& f);
 };
 
-// The last attempt of the closing check (closing.h).
+// The last attempt of the closing check, which verifies the application's data after the load.
 struct ClosingAttempt {
     std::string failedStep = {};  // empty if every step succeeded
-    // For each step with a count, how much the count has risen since the probe started.
+    // For each step that reads a counter of the application: its increase since the probe started.
     std::vector<int64_t> counted = {};
     bool steady = false;  // the counts have stopped changing
     bool operator==(const ClosingAttempt&) const = default;
@@ -166,18 +170,19 @@ struct Series {
     std::optional<Header> header;
     std::vector<Second> seconds;              // in ascending order, without duplicates
     std::string end;                          // why the probe ended; empty while it runs
-    std::optional<ReadBack> readBack;         // the latest read-back
+    std::optional<ReadBack> readBack;         // the latest check for lost writes
     int malformed = 0;                        // the number of lines that could not be parsed
-    std::vector<View> views;                  // in the order in which they were named
+    std::vector<View> views;                  // the results for additional addresses
     std::optional<BurstProgress> burst = {};  // the latest progress of a queue burst
-    std::optional<int64_t> relayed = {};      // the latest count of disturbed connections
+    std::optional<int64_t> relayed = {};      // connections that a `Dependency` fault has disturbed
     std::optional<ClosingAttempt> closing = {};
 
     // Returns the wall time at which a second began, by the probe's clock. Requires `header`.
     base::WallTime startOf(const Second& second) const;
 };
 
-// The results for an additional address or a ledger's store. Its series has no views and no end.
+// The results for one additional URL, or for one server that gets test writes. In `series`, the
+// fields `views` and `end` stay empty.
 struct View {
     std::string name;
     Series series;

@@ -1,4 +1,4 @@
-// Signal handling for the probe and the ledger, which still report their results after a signal.
+// Handles stop signals, so that the chaos tool's pods can report their results before they exit.
 #pragma once
 
 #include <csignal>

@@ -1,4 +1,5 @@
-// The keys of Second::tallies that are neither a journey nor a step. No name contains a colon.
+// The keys of special counters in Second::tallies. Each contains a colon, so it cannot clash with
+// the name of a journey (a scripted visit to the site) or of one of its steps.
 #pragma once
 
 #include <string>
@@ -14,15 +15,15 @@ inline constexpr const char* kCutOff = ":cutOff";
 // Requests that the site rejected although their session had worked before.
 inline constexpr const char* kLostSessions = ":lostSessions";
 
-// Slow requests that later ones have overtaken (pile_up.h).
+// Slow requests that finished after later ones, a sign of a cache stampede (pile_up.h).
 inline constexpr const char* kPiledUp = ":piledUp";
 
-// Returns the tally key for logins that the site rejected while it accepted other sessions.
+// Returns the counter key for logins that the site rejected while it accepted other sessions.
 inline std::string rejectedLoginsOf(const std::string& journey) {
     return journey + ":rejectedLogins";
 }
 
-// Returns the tally key for journeys that began with a session that another journey was using.
+// Returns the counter key for visits that began with a session that another visit was still using.
 inline std::string sharedSessionsOf(const std::string& journey) {
     return journey + ":shared";
 }

@@ -15,7 +15,6 @@ struct Url {
     std::string path = "/";  // includes the query
 };
 
-// Parses a URL. The error says what is wrong, and shows the expected form.
 base::Result<Url> parseUrl(std::string_view text);
 
 }  // namespace chaos::probe

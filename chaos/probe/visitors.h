@@ -27,17 +27,18 @@ struct NamedUrl {
 
 struct VisitorOptions {
     Url url{};
-    Headers headers{};  // sent to the views too
+    Headers headers{};  // sent to `url` and to each URL in `views`
     int requestsPerSecond = 100;
     std::vector<NamedUrl> views{};
-    int viewRequestsPerSecond = 5;  // the rate for each view
+    int viewRequestsPerSecond = 5;  // the rate for each URL in `views`
     std::chrono::milliseconds timeout{2000};
     std::chrono::milliseconds duration{60000};
-    // If set, each step adds `requestsPerSecond` at `url`, until a step exceeds its bounds.
+    // If set, the rate at `url` rises in steps of `requestsPerSecond`, until a step has too many
+    // errors or too much latency.
     std::optional<Ramp> ramp{};
     Exchange exchange{};
-    std::vector<Script> journeys{};        // sent to `url` only; views keep their single request
-    std::optional<Script> closingCheck{};  // sent to `url` after the load has been stopped
+    std::vector<Script> journeys{};        // request sequences, sent only to `url`
+    std::optional<Script> closingCheck{};  // a final sequence for `url`, after the load
 };
 
 class Visitors {
@@ -58,7 +59,6 @@ class Visitors {
     std::unique_ptr<Impl> impl_;
 };
 
-// Formats a Url as text.
 std::string textOf(const Url& url);
 
 // Parses "NAME=URL". The error says which part is wrong, and why.

@@ -1,4 +1,4 @@
-// Compares runs with a baseline, which is valid only for the experiment that it was measured with.
+// Compares recent runs with a baseline: the statistics of earlier runs of the same experiment.
 #pragma once
 
 #include <string>
@@ -8,11 +8,12 @@
 
 namespace chaos::report {
 
-// Returns a digest of what an experiment tests, ignoring how often. Its runs have the same digest.
+// Returns a hash of an experiment's spec that ignores bookkeeping fields, such as the number of
+// runs. The spec of each of its ChaosRuns therefore has the same hash.
 std::string experimentHash(const base::Json& spec);
 
-// Returns `status.regression`. `isComparable` says that the baseline is from the current
-// experiment.
+// Returns `status.regression`, which compares `now` with the baseline `accepted`. `isComparable` is
+// false if the experiment was edited after the baseline was taken.
 Regression regressionOf(const Statistics& accepted, const Statistics& now, bool isComparable);
 
 }  // namespace chaos::report

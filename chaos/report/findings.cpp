@@ -10,7 +10,8 @@
 namespace chaos::report {
 namespace {
 
-// The CRDs' limit on a caveat's length. Only the recomputed caveats of an older run can exceed it.
+// The CRDs' limit on the length of a caveat (a warning about a run's result). A report cuts caveats
+// to this length, because those that it recomputes for an older run may be longer.
 constexpr size_t kMaxCaveatBytes = 1024;
 
 std::string repairText(const run::Repair& repair) {
@@ -138,7 +139,7 @@ std::string remainingHarm(const base::Json& run) {
     }
     const auto harm =
         recovery->harm.empty() ? "" : ": " + base::join(recovery->harm, "; ", &run::Harm::message);
-    // Truncate the harm, so that the whole message with its command fits into a status field.
+    // Truncate the list of damage, so that the message and its command fit into a status field.
     constexpr size_t kMaxHarmBytes = 512;
     return std::format(
         "run {0} left {1} broken{2}; to repair it: kubectl scalableapp restart {1} -n {3}",

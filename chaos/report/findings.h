@@ -1,4 +1,4 @@
-// Formats findings and remaining harm, in the wording that all report formats share.
+// Formats the weaknesses that a run found (findings) and the damage that it left, for all reports.
 #pragma once
 
 #include <string>
@@ -12,19 +12,19 @@ namespace chaos::report {
 // Adds the lists `findings` and `caveats` to a JSON report, unless they are empty.
 void putFindingsAndCaveats(const std::vector<run::Finding>& findings,
                            const std::vector<std::string>& caveats, base::Json& out);
-// Returns a finding as the JSON reports publish it, which is with all of its fields.
 base::Json findingJson(const run::Finding& finding);
 
-// A finding, merged over all the runs that reported its reason.
+// One kind of finding, identified by its `reason`, and the runs that reported it.
 struct SharedFinding {
-    run::Finding finding;  // as the first of those runs reported it
+    run::Finding finding;  // the first report of this finding
     std::vector<std::string> seenIn;
 };
 
-// Merges `findings` into `all`, which stays sorted by severity. An empty `source` is not listed.
+// Merges `findings` into `all`, sorted by severity. A non-empty `source` is added to `seenIn`.
 void addFindings(const std::vector<run::Finding>& findings, const std::string& source,
                  std::vector<SharedFinding>& all);
-// Merges the findings of reports or history entries, given oldest first. The newest evidence wins.
+// Merges the findings of `runs` (reports or history entries, oldest first). A repeated finding
+// keeps the newest evidence.
 std::vector<SharedFinding> findingsOfRuns(const base::Json& runs);
 
 // These return the report section "What to fix", or "" if there are no findings.
@@ -44,7 +44,7 @@ std::string notesAfterVerdict(const std::vector<run::Finding>& findings,
 // Describes what a ChaosRun left broken, with the repair command. Returns "" if no harm remains.
 std::string remainingHarm(const base::Json& run);
 
-// Returns a line for each harm, each repair and the closing check.
+// Returns report lines for the damage that a run left, its repairs and its final check.
 LabelledLines recoveryLines(const run::Status& status);
 
 }  // namespace chaos::report

@@ -1,9 +1,8 @@
-// Computes the statistics, the accepted baseline and the regression of a ChaosSchedule's retained
-// runs.
+// Computes the statistics of a ChaosSchedule's runs, and compares them with a baseline: the runs
+// that ended by the time that the user has put in the annotation scalableapp.dev/accept.
 //
-// Resilient runs and other runs have separate history limits, so ratios over all remaining runs
-// would be biased. Only runs that ended after the last possibly deleted run count. The annotation
-// scalableapp.dev/accept names a time: runs up to it are the baseline for later ones.
+// A schedule keeps a limited number of passed (Resilient) runs, and separately of other runs. A
+// pass rate over all kept runs would thus be biased, so only the period with no deleted run counts.
 #pragma once
 
 #include <vector>
@@ -13,8 +12,8 @@
 
 namespace chaos::report {
 
-// Returns the finished `runs` from the period in which no run has been deleted, given the history
-// limits `resilient` and `others`. `runs` may be in any order.
+// Returns the finished `runs` of the latest period from which no run can have been deleted. The
+// schedule keeps `resilient` passed runs and `others` other runs. `runs` may be unsorted.
 std::vector<RunResult> complete(const std::vector<RunResult>& runs, int64_t resilient,
                                 int64_t others);
 

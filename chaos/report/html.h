@@ -5,16 +5,16 @@
 
 namespace chaos::report {
 
-// A complete page with the reports' style sheet. `title` is escaped; `body` is HTML.
+// Returns a complete page with the reports' style sheet. It escapes `title`, but not `body`.
 std::string page(const std::string& title, const std::string& body);
 
-// A table cell. `text` is escaped; `style` is a class of the style sheet.
+// Returns a table cell with `text`, which it escapes. `style` is a class of the style sheet.
 std::string cell(const std::string& text, const char* style = "");
 
-// A box for the top of a page. `text` is escaped. Empty if `text` is empty.
+// Returns a box for the top of a page with `text`, which it escapes. Returns "" for an empty text.
 std::string warningBox(const std::string& text);
 
-// A large figure with a caption, both escaped. Empty if `number` is empty.
+// Returns a large `number` with the caption `what`, and escapes both. Returns "" without a number.
 std::string tile(const std::string& number, const std::string& what);
 
 }  // namespace chaos::report

@@ -9,7 +9,7 @@ run::Grade guessGrade(const run::Status& status, size_t index) {
     const auto hasAny = [&](std::initializer_list<const char*> phrases) {
         return std::ranges::any_of(phrases, [&](const char* one) { return reason.contains(one); });
     };
-    // The first reason has decided the verdict, whatever its words.
+    // In a Failed or Degraded run, the first reason led to the verdict, so it counts as Broken.
     const bool decided = index == 0 && (status.verdict == run::Verdict::Failed ||
                                         status.verdict == run::Verdict::Degraded);
     if (decided || hasAny({" is broken", "was degraded", "ended early", "had not recovered"})) {

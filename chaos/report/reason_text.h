@@ -1,4 +1,4 @@
-// Derives from the sentences in a run's `reasons` what its status does not store.
+// Parses the sentences in a run's `status.reasons`, for facts that have no status field.
 #pragma once
 
 #include <string>
@@ -7,14 +7,15 @@
 
 namespace chaos::report {
 
-// Guesses the grade of `status.reasons[index]` for a run of 0.8 or earlier, which has no `grades`.
+// Guesses from the wording of `status.reasons[index]` whether that expectation was met. Versions up
+// to 0.8 did not store this in `status.grades`.
 run::Grade guessGrade(const run::Status& status, size_t index);
 
-// Guesses `status.reason` from `status.aborted`, or returns "". Release 0.8 stores the reason of an
-// early end only with the verdict, so a run that spans the upgrade lacks it.
+// Guesses `status.reason` from `status.aborted`, or returns "". Version 0.8 set the reason only
+// with the verdict, so a run that aborted under 0.8 and finished after an upgrade lacks it.
 std::string guessReasonOfEarlyEnd(const run::Status& status);
 
-// Returns the expectation that a reason names, without its result: "lostWrites 0".
+// Returns the start of a verdict's sentence, such as "lostWrites 0" of "lostWrites 0 holds: ...".
 std::string expectationIn(const std::string& reason);
 
 }  // namespace chaos::report

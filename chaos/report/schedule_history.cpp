@@ -55,7 +55,7 @@ const char* colourOfVerdict(const std::optional<run::Verdict>& result) {
                                               : "#64748b";
 }
 
-// A bar for each run, coloured by its verdict. Empty if no run has that figure.
+// Returns an SVG bar chart of `figure`, with a bar for each run, or "" if no run has that figure.
 std::string historyPlot(const base::Json& runs, const HistoryFigure& figure) {
     constexpr double kPlotWidth = 1080;
     constexpr double kPlotHeight = 90;

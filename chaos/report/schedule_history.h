@@ -1,5 +1,5 @@
-// Reports the retained runs of a ChaosSchedule over time, for `chaos report --schedule`. An edit of
-// the experiment starts a new group of runs, because the figures are not comparable.
+// Reports the retained runs of a ChaosSchedule, for `chaos report --schedule`. Runs are grouped by
+// the version of the experiment, because figures from before and after an edit are not comparable.
 #pragma once
 
 #include <string>
@@ -13,11 +13,11 @@ namespace chaos::report {
 base::Json historyDocument(const base::Json& schedule, std::vector<base::Json> runs);
 std::string historyHtml(const base::Json& history);
 
-// These return the table heading for an item of `experiments`, and the table row for one run.
+// These return the table heading for one experiment's runs, and the table row for one run.
 std::string groupTitle(const base::Json& group);
 std::vector<std::string> historyCells(const base::Json& entry);
 
-// "RUN: CAVEAT" for each caveat of a group's runs.
+// Returns a line "RUN: CAVEAT" for each warning about the result of a run in `group`.
 std::vector<std::string> historyWarnings(const base::Json& group);
 
 // Whether a run's spec matches its schedule's current experiment.

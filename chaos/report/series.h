@@ -1,5 +1,5 @@
-// Reports all runs of one generation of an experiment together: their statistics, and each run's
-// document. report::junit(documentsOf(series)) gives one JUnit file for all of them.
+// Builds one report, with statistics and each run's own report, for all runs of an experiment at
+// its current `metadata.generation`. report::junit(documentsOf(series)) turns it into a JUnit file.
 #pragma once
 
 #include <string>
@@ -9,7 +9,7 @@
 
 namespace chaos::report {
 
-// Builds the report from the API objects. It sorts `runs`, and omits those of other generations.
+// Builds the report. It sorts `runs`, and omits runs of other generations of the experiment.
 base::Json seriesDocument(const base::Json& experiment, std::vector<base::Json> runs);
 std::string seriesText(const base::Json& series);
 std::vector<base::Json> documentsOf(const base::Json& series);

@@ -1,9 +1,10 @@
-// Statistics over several runs of one experiment. Inconclusive runs and control runs are excluded.
+// Statistics over several runs of one experiment. Only judged runs count: those that are neither
+// Inconclusive nor control runs (runs without a fault).
 //
-// `failureBoundPermille` bounds the share of runs that would not be Resilient, with 95 %
-// confidence. For 0 failures in 10 runs it is 259. It is the upper end of the one-sided interval of
-// Clopper and Pearson ("The use of confidence or fiducial limits illustrated in the case of the
-// binomial", Biometrika 26, 1934).
+// `failureBoundPermille` is an upper bound, with 95 % confidence, on the share of runs that would
+// not be Resilient. For 0 failures in 10 runs it is 259. It is the upper end of the one-sided
+// interval of Clopper and Pearson ("The use of confidence or fiducial limits illustrated in the
+// case of the binomial", Biometrika 26, 1934).
 #pragma once
 
 #include <cstdint>
@@ -17,7 +18,8 @@
 
 namespace chaos::report {
 
-// Returns the recovery time: from the end of a lasting fault, and otherwise from the first delete.
+// Returns how long the tier took to recover. The time counts from the end of a fault that has a
+// duration, and otherwise from the first pod deletion.
 std::optional<run::Span> recoveryOf(const run::Status& status);
 
 // The parts of a run's status that statistics need.
@@ -31,16 +33,16 @@ std::vector<RunResult> resultsOf(const std::vector<base::Json>& runs);
 
 Statistics statisticsOf(const std::vector<RunResult>& results);
 Statistics statistics(const std::vector<base::Json>& runs);
-// Reduces contradictory counts of stored statistics, so that `resilient` never exceeds `judged`.
+// Corrects stored statistics, so that they count no more Resilient runs than judged runs.
 Statistics withConsistentCounts(Statistics stored);
 
-// Compares runs with the baseline. The verdict is Worse if significantly more runs were not
-// Resilient (Fisher's exact test, one-sided, p ≤ 0.05), or if the median recovery time exceeds the
-// baseline's 95th percentile. Better is the reverse. With under five judged runs on a side, it is
-// Unknown.
+// Compares the runs in `now` with the baseline, `accepted`. The result is Worse if significantly
+// more runs were not Resilient (Fisher's exact test, one-sided, p ≤ 0.05), or if the median
+// recovery time exceeds the baseline's 95th percentile. Better is the reverse. The result is
+// Unknown if either has fewer than five judged runs.
 Regression compare(const Statistics& accepted, const Statistics& now);
-// Returns the probability of at least `failuresNow` failures if both sets had the same failure
-// rate.
+// Fisher's exact test: the chance of at least `failuresNow` failures if the failure rate is
+// unchanged.
 double fisher(int64_t failuresBefore, int64_t runsBefore, int64_t failuresNow, int64_t runsNow);
 
 // Returns the upper confidence bound of the failure rate, in 0..1. Returns 1 if there are no runs.

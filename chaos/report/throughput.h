@@ -5,7 +5,7 @@
 
 namespace chaos::report {
 
-// Returns no lines for other faults.
+// Returns no lines unless the run's fault is a LoadRamp or a QueueBurst.
 LabelledLines throughputLines(const run::Status& status);
 
 }  // namespace chaos::report

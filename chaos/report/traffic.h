@@ -1,11 +1,12 @@
-// The parts of a report about the run's own requests.
+// Formats the part of a report that describes the requests that a run sent.
 #pragma once
 
 #include "chaos/report/report.h"
 
 namespace chaos::report {
 
-// Returns a line for each journey, each step and the relayed connections.
+// Returns lines with the failures of each journey (a scripted visit) and of its steps, and with the
+// number of connections and requests that the fault disturbed.
 LabelledLines trafficLines(const run::Status& status);
 
 }  // namespace chaos::report

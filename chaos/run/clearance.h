@@ -1,6 +1,6 @@
-// Checks whether a run's fault may start now. A run repeats the check at every step until it
-// injects the fault, because it may have waited for other runs, the steady state or a stopped
-// controller.
+// Checks whether a chaos run may inject its fault now. The check is repeated until the injection,
+// because the result can change meanwhile: the run may wait for other runs or for the application's
+// steady state, or the chaos controller may be down for a while.
 #pragma once
 
 #include <chrono>

@@ -1,9 +1,9 @@
-// Decides which of several conflicting runs goes first. An application has one run at a time, and
-// the whole cluster has one zone outage at a time.
+// Decides which of several conflicting chaos runs goes first. An application has one run at a time,
+// and the whole cluster has one zone outage at a time.
 //
-// The run in the later phase goes first, then the older one, then by name, so all runs agree on the
-// order. A run blocks no other if it has finished, is paused and has not begun, or is deleted and
-// has reverted its fault.
+// All runs compute the same order: the furthest phase first, then the oldest run, then by name.
+// Three kinds of run block no other: a finished run, a run that was paused before it began, and a
+// deleted run that has reverted its fault.
 #pragma once
 
 #include <chrono>
@@ -23,7 +23,7 @@ struct Contender {
     Phase phase = Phase::Pending;
     bool deleting = false;  // the run is being deleted, and has nothing to revert
     std::string namespace_{};
-    bool closesZone = false;  // if true, the run conflicts with all others that close a zone
+    bool closesZone = false;  // the run takes a zone down; only one such run may be active
     bool paused = false;      // the run is paused and still Pending
     std::optional<base::WallTime> abortAt{};
     bool holdsSomething = false;  // the run has effects that must be reverted
@@ -32,7 +32,8 @@ struct Contender {
 
 // The message of a paused run's condition Complete. Other runs detect the pause by this message.
 inline constexpr const char* kPausedMessage = "paused";
-// A waiting run gives up once the run ahead is this overdue, so that it cannot inject days later.
+// A waiting run gives up when the run ahead is this far past its time limit. Otherwise the waiting
+// run could inject its fault days later.
 inline constexpr std::chrono::minutes kStuckAfter{10};
 
 Contender parseContender(const base::Json& run);
@@ -41,8 +42,10 @@ Contender parseContender(const base::Json& run);
 // namespace is named "namespace/name".
 std::string goesFirst(const Contender& self, const std::vector<Contender>& others);
 
-// A run of another namespace counts only from its start until its time limit, and afterwards while
-// its zone may still be closed. So it cannot block others by being stuck.
+// isOverdueElsewhere() returns whether `other` is in another namespace and past its time limit.
+// countsFor() returns whether `other` can block `self`. A run in the same namespace always can. A
+// run in another namespace cannot while it is Pending, or once it is overdue and has reverted its
+// fault.
 bool isOverdueElsewhere(const Contender& self, const Contender& other, base::WallTime now);
 bool countsFor(const Contender& self, const Contender& other, base::WallTime now);
 

@@ -44,22 +44,22 @@ struct Step {
     std::vector<Action> actions;
     std::vector<Note>
         notes;  // events for the run and the application, to emit after the status is saved
-    // the next poll; empty to wait for a change
+    // the delay until the cluster is read again; empty to wait for a change
     std::optional<std::chrono::milliseconds> lookAgain;
-    std::vector<std::string> tenantsOf;  // the nodes whose pods the next poll must list
+    std::vector<std::string> tenantsOf;  // the nodes whose pods the next read must list
 };
 
 Needs needs(const Run& run);
-// Returns the minimal reads that reverting the fault needs, for when the API server refuses the
-// rest.
+// Like needs(), but lists only what must be read to revert the fault. It is the fallback when the
+// API server forbids one of the other reads.
 Needs needsToRevert(const Run& run);
 Step next(const Run& run, const Seen& seen);
 
-// How long a probe may need to start before the steady state is given up.
+// How long the probe pod may take to start before the run stops waiting for it.
 inline constexpr std::chrono::seconds kProbeStart{60};
-// How long the last seconds of a probe may take to arrive in its log.
+// How long the probe's results for its last seconds may take to appear in its log.
 inline constexpr std::chrono::seconds kProbeLag{12};
-// How long a ledger may take to read everything back once more.
+// How long the ledger (the pod that makes test writes) may take to verify them at the end.
 inline constexpr std::chrono::seconds kLedgerLag{40};
 // How long a deleted run waits for its effects to be reverted before it drops its finalizer.
 inline constexpr std::chrono::seconds kFinalizerTimeout{60};

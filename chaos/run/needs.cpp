@@ -1,4 +1,4 @@
-// What the controller has to read for a run in each phase.
+// Decides what the chaos controller has to read from the cluster in each phase of a run.
 #include "chaos/effects/effect.h"
 #include "chaos/faults/fault.h"
 #include "chaos/predict/predict.h"
@@ -24,7 +24,7 @@ Needs needs(const Run& run) {
     out.capacity = active;
     out.probe = active || phase == Phase::Done;
     out.ledger = out.probe && !ledgersOf(run.spec).empty();
-    // A long run has a long log, so the whole log is read only before and after the fault.
+    // The probe's log can be long, so read all of it only before and after the fault.
     out.series = phase == Phase::SteadyState ||
                  (phase == Phase::Verifying && run.status.observedUntil.has_value());
     out.series = out.series || (active && run.status.recovery && run.status.recovery->since);

@@ -1,4 +1,4 @@
-// Detects whether the application's own status names a target of the fault.
+// Detects whether the application's status reports the fault, by naming a pod that the fault hit.
 //
 // Healthy conditions name pods too, such as the primary. So a condition counts only if it is new,
 // or its status or reason has changed since before the fault.

@@ -9,11 +9,11 @@
 namespace chaos::run {
 
 struct SteadyLook {
-    // True if the application is Ready, has spec.steadyState.minimumReady pods, and was observed
-    // without a gap. Otherwise the steady state starts over.
+    // True if the application is healthy (whyUnhealthy), the fault's preconditions hold, and the
+    // probes' reports have no gap. Otherwise the wait for the steady state starts over.
     bool well = false;
     std::string reason;  // the CamelCase reason for `problem`
-    // What still prevents the fault. Empty once the hold time is complete.
+    // Why the fault may not start yet. Empty once the application has been healthy for long enough.
     std::string problem;
 };
 
@@ -21,7 +21,7 @@ struct SteadyLook {
 // healthy.
 std::string whyUnhealthy(const api::ChaosExperimentSpec& spec, const Seen& seen);
 
-// Evaluates the steady state. `unprepared` is what the fault itself still waits for.
+// Evaluates the steady state. `unprepared` is set if a precondition of the fault is not met yet.
 SteadyLook steadyState(const api::ChaosExperimentSpec& spec, const Status& status, const Seen& seen,
                        const std::optional<faults::Refusal>& unprepared = {});
 

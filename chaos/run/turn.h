@@ -1,4 +1,4 @@
-// A Turn is one call of run::next, which reads the run and builds the Step. Internal to run/.
+// The class Turn computes one step of a run's state machine, for run::next. Internal to run/.
 #pragma once
 
 #include <string>
@@ -44,7 +44,7 @@ class Turn {
     void recordPoll();
     // Injecting, holding and reverting the fault, defined in turn_fault.cpp.
     std::string endedBy() const;
-    // Returns the verdict's reason for endedBy(); empty if a person ended the run.
+    // Returns the reason code for an early end: kAppChanged, or "" after a requested abort.
     const char* reasonOfEnd() const { return run_.abort.empty() ? kAppChanged : ""; }
     void noteEnd(const std::string& why, const char* reason);
     void handleAbort();
@@ -66,7 +66,7 @@ class Turn {
     bool nothingHeld() const;
     void leave();
     void leaveBehind();
-    // The pacing for spec.fault.oneAtATime, defined in turn_rolling.cpp.
+    // Whether spec.fault.oneAtATime still delays deleting `target`. Defined in turn_rolling.cpp.
     bool mustWaitForItsTurn(const Evidence& target);
     // Observation, measurement and the verdict, defined in turn_verify.cpp.
     void watchProbe();
@@ -107,7 +107,7 @@ class Turn {
     bool isRepairing();
     void replaceNextPod(Repair& repair);
     void judgeRepair(Repair& repair);
-    // The closing check, defined in turn_closing.cpp.
+    // The final check of the application after the load has stopped, defined in turn_closing.cpp.
     bool isClosing();
     void beginClosing();
     bool noteAttempt(const probe::ClosingAttempt& attempt, Closing& state);
@@ -124,7 +124,7 @@ class Turn {
     bool wasSpared(const topology::Pod& pod) const;
     bool returned(const topology::Pod& pod) const;
     void enter(Phase phase);
-    // Ends the run. `grades` belong to the first `reasons`; any further reason is graded Unknown.
+    // Ends the run. `grades[i]` rates `reasons[i]`, and a missing grade counts as Unknown.
     void finish(Verdict verdict, const std::string& reason, std::vector<std::string> reasons,
                 std::vector<Grade> grades = {});
     void refuse(const predict::Refusal& refusal);
@@ -138,13 +138,12 @@ class Turn {
     std::string waiting_;
 };
 
-// Whether the run was ended early because too many requests failed.
 inline bool abortedByErrors(const Status& status) {
     return !status.aborted.empty() && status.reason == kTooManyErrors;
 }
 
-// The poll intervals while a fault progresses quickly, and otherwise. They limit the precision of
-// observed times.
+// How often a run reads the cluster's state: kWatchClosely while a fault progresses quickly, and
+// otherwise kWatch. Observed times are only as precise as these intervals.
 inline constexpr std::chrono::milliseconds kWatchClosely{250};
 inline constexpr std::chrono::milliseconds kWatch{1000};
 

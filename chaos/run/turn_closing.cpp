@@ -1,6 +1,7 @@
-// Runs the closing check. The controller cannot connect to the probe, so it deletes the probe's pod
-// with a long grace period. On SIGTERM the probe stops the load and repeats the check, and its log
-// stays readable meanwhile.
+// Runs the closing check, a series of requests that verifies the application after the load test.
+// The controller cannot connect to the probe's pod, so it starts the check by deleting that pod
+// with a long grace period. On SIGTERM the probe stops the load, tries the check repeatedly, and
+// logs the results for the controller.
 #include <algorithm>
 
 #include "chaos/run/turn.h"
@@ -12,7 +13,8 @@ namespace {
 // The time for the load's last requests to finish, and for their log lines to arrive.
 constexpr std::chrono::seconds kLoadEndsWithin{12};
 constexpr std::chrono::seconds kWorkersReplacedWithin{240};
-// If a count has not changed for this long, the workers are idle and not merely slow.
+// The workers count as idle, not merely slow, if the closing check's counters stand still this
+// long.
 constexpr std::chrono::seconds kWorkersIdleFor{20};
 
 std::chrono::seconds timeForCheck(const api::ChaosExperimentSpec& spec) {
@@ -20,8 +22,8 @@ std::chrono::seconds timeForCheck(const api::ChaosExperimentSpec& spec) {
         spec.load.closingChecks.front().withinSeconds.value_or(api::kDefaultClosingSeconds));
 }
 
-// Sums a tally over the whole run. Seconds in which the probe stalled count too, because their
-// journeys still reached the application.
+// Sums the probe's counter `name` over the whole run. Seconds in which the probe stalled count too,
+// because their journeys still reached the application.
 probe::Tally totalTally(const Seen& seen, const std::string& name) {
     probe::Tally out;
     for (const auto* series : {&seen.series, &seen.stepSeries}) {
@@ -66,8 +68,8 @@ bool isShort(const ClosingCount& count) {
 
 }  // namespace
 
-// Whether the run may replace the workers if jobs are missing. Workers whose backlog the run cannot
-// see may have lost their server without any sign.
+// Whether the run may replace the worker pods. The fault may have cut their connection to a server
+// without their noticing. The run suspects this if jobs are waiting, or if that is unknown.
 bool Turn::mayRepairIdleWorkers() const {
     const auto& s = step_.status;
     return mayRepair() && seen_.app && !fault_->serversHit(spec_, s).empty() && s.recovery &&
@@ -108,7 +110,7 @@ bool Turn::isClosing() {
         state->endedAt = now();
         return false;
     };
-    // The journeys of a pod that adds load count too, so that pod's log is required as well.
+    // If a second pod adds load, wait for its log too, because its journeys also count.
     const bool isComplete =
         seen_.series && seen_.series->header && (!fault_->addsRequests() || seen_.stepSeries);
     const auto attempt = isComplete ? seen_.series->closing : std::nullopt;
@@ -139,7 +141,9 @@ bool Turn::isClosing() {
     return end(ClosingOutcome::Failed);
 }
 
-// Records an attempt of the closing check. Returns true if the counts are stable and none is short.
+// Records an attempt of the closing check, which reads counters from the application, such as its
+// number of orders. Returns true if the counters have stopped changing, and each is at least the
+// number of its journeys that succeeded (for example, one order per completed purchase).
 bool Turn::noteAttempt(const probe::ClosingAttempt& attempt, Closing& state) {
     state.failedStep = attempt.failedStep;
     if (auto counts = closingCounts(spec_.load, attempt, seen_);

@@ -1,4 +1,4 @@
-// The run's own pods: where they run, whether they are lost, and their removal.
+// Starts, places, monitors and removes the helper pods that a run creates, such as the probe.
 #include "chaos/faults/plan.h"
 #include "chaos/pods/places.h"
 #include "chaos/pods/twin.h"
@@ -29,7 +29,8 @@ std::string whyLost(const ProbeSeen& pod, const std::string& known,
 
 }  // namespace
 
-// Returns the reason if the probe, the twin or the ledger has ended or been replaced.
+// Returns why a helper pod has ended or been replaced, or nullopt. The helpers are the probe, the
+// twin (a copy of a web pod) and the ledger (which makes test writes).
 std::optional<std::string> Turn::probeLost() {
     auto lost = [](std::string& known, const ProbeSeen& pod) {
         known = known.empty() ? pod.uid : known;
@@ -48,8 +49,8 @@ std::optional<std::string> Turn::probeLost() {
 }
 
 void Turn::startPods() {
-    // Create the twin only from a healthy application. During a rollout, the Deployment may still
-    // have the previous release.
+    // Create the twin, a copy of a web pod, only while the application is healthy. During a
+    // rollout, the twin could otherwise get the previous release from the Deployment.
     if (hasTwin() && seen_.twin.uid.empty() && whyUnhealthy(spec_, seen_).empty()) {
         if (auto twin = fault_->twin(scene(), probeRequest())) {
             step_.actions.emplace_back(CreateProbe{std::move(*twin)});
@@ -100,13 +101,13 @@ probes::PodRequest Turn::probeRequest() const {
             (fault_->takesZone() ? pod.avoidZones : pod.nearZones).insert(target.zone);
         }
     }
-    // A probe on a failed node or zone could not measure what clients elsewhere see.
+    // Keep the probe off a failing node or zone, where it could not see what other clients see.
     pod.mustAvoid = fault_->lasts() && !fault_->targetsReturn();
     return pod;
 }
 
-// Returns the ledger's pod. It avoids the targets' zones, because it holds the only record of the
-// acknowledged writes.
+// Returns the request for the ledger pod, which makes test writes. It holds the only record of the
+// acknowledged writes, so it avoids the zones of the pods that the fault targets.
 probes::PodRequest Turn::ledgerRequest() const {
     auto pod = probeRequest();
     pod.name = probes::ledgerName(run_.name);
@@ -119,7 +120,7 @@ probes::PodRequest Turn::ledgerRequest() const {
             pod.ledger->databaseSecret =
                 set.tier == "database" ? set.binding : pod.ledger->databaseSecret;
         }
-        // The outage is measured on the targeted cluster.
+        // Measure the write outage on a shard of the database cluster that the fault targets.
         for (const auto& [shard, cluster] : seen_.app->shards) {
             pod.ledger->shards.push_back(shard);
             if (cluster != 0 && cluster == spec_.target.cluster && pod.ledger->database.empty()) {
@@ -127,7 +128,7 @@ probes::PodRequest Turn::ledgerRequest() const {
             }
         }
     }
-    // The ledger's queue has to lose its leader when the application's queue does.
+    // Give the test queue the same leader as the application's queue, so both fail together.
     auto brokers = topology::ofTier(seen_.pods, "queue");
     if (const auto* primary = topology::primaryOf(brokers)) {
         pod.ledger->queueLeader = primary->address;

@@ -1,4 +1,4 @@
-// The phases before anything is touched: Pending, Predicting and SteadyState.
+// The phases of a ChaosRun before its fault is injected: Pending, Predicting and SteadyState.
 #include "base/text.h"
 #include "chaos/effects/neighbours.h"
 #include "chaos/faults/plan.h"
@@ -19,13 +19,13 @@ using namespace std::chrono_literals;
 using std::chrono::seconds;
 
 constexpr uint64_t kSeedMask = (uint64_t{1} << 53U) - 1;
-// The extra time before the deadline that a fault gets if it ends by itself.
+// The time added to the deadline of a fault that ends by itself.
 constexpr auto kSlack = 30s;
 
 constexpr std::string_view kSteadyRestartPrefix = "the steady state starts over: ";
 
-// Returns a message suffix with the last reason why the steady state started over, or "".
-// Until the phase SteadyState ends, it adds no other entries to the timeline.
+// Returns a message suffix that says why the measurement of the steady state last restarted, or "".
+// That reason is the timeline's last entry, because the phase SteadyState adds no other entries.
 std::string lastSetback(const Status& status) {
     if (status.timeline.empty() || status.timeline.back().time <= status.phaseSince) {
         return "";
@@ -123,12 +123,13 @@ bool Turn::needsNodePods(const std::vector<Effect>& effects) {
     return asks;
 }
 
-// Ends the run if the application is busy, and returns true in that case. A schedule has checked
-// this already, but its run may have waited since.
+// Ends the run if the application is busy, and returns true in that case. A ChaosSchedule checks
+// this before it creates a run, but the run may have waited since.
 bool Turn::appIsBusy() {
     using topology::Busy;
     const auto& [busy, why] = seen_.app->activity;
-    // Once the probe runs, its own load may make the application scale.
+    // An application that is rolling out or scaling (Busy::Settling) ends a scheduled run only
+    // before the probe pod starts. After that, the probe's own requests may cause the scaling.
     const bool stopsScheduled =
         busy == Busy::Working || (busy == Busy::Settling && seen_.probe.uid.empty());
     if (busy == Busy::Exclusive || (run_.scheduledAt && stopsScheduled)) {
@@ -157,8 +158,8 @@ std::string Turn::changeOfApp() const {
                : "";
 }
 
-// Ends the run if the application changed after the twin was created, and returns true in that
-// case.
+// Ends the run and returns true if the application changed after the twin was created. The twin is
+// the copy of a web pod that a Dependency fault acts on.
 bool Turn::twinIsOutdated() {
     const auto change = status().release && !seen_.twin.uid.empty() ? changeOfApp() : "";
     if (!change.empty()) {
@@ -169,8 +170,8 @@ bool Turn::twinIsOutdated() {
     return !change.empty();
 }
 
-// Records the application's release. A change restarts the steady state, which must be measured on
-// the same release as the fault.
+// Records which release the application runs. A change restarts the measurement of the steady
+// state, because the results before and during the fault must come from the same release.
 void Turn::noteRelease() {
     if (status().steadySince && status().release && !changeOfApp().empty()) {
         tell(std::string(kSteadyRestartPrefix) + "the application was changed");
@@ -241,8 +242,8 @@ void Turn::steady() {
     again(kWatch);
 }
 
-// Makes the final plan, and records its targets and effects in the status. The status is saved
-// before anything is disturbed.
+// Makes the fault's final plan, and records in the status which pods and other objects it will
+// change. The status is saved before the fault is injected.
 void Turn::intend() {
     if (!seen_.otherRun.empty()) {
         return finish(Verdict::Inconclusive, "AnotherRunActive",

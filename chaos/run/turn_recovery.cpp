@@ -1,5 +1,6 @@
-// Watches the application after the fault, until it works as before or its errors have lasted too
-// long to be a back-off.
+// The part of a chaos run that watches the application after the fault. It ends when the
+// application works as before, or when errors have lasted too long for client retry delays to
+// explain them.
 #include <algorithm>
 
 #include "chaos/model/harm.h"
@@ -15,7 +16,7 @@ constexpr std::chrono::seconds kLeastPatience{75};
 // The wait for a recovery after a crash. The kubelet delays a restart by up to five minutes.
 constexpr std::chrono::seconds kPatienceWithCrashes{330};
 
-// Returns the experiment's longest limit on errors, in seconds, or nullopt if it sets none.
+// Returns the longest time that the experiment lets errors last, in seconds, or nullopt if unset.
 std::optional<int64_t> longestAllowedErrors(const api::ChaosExpectations& expected) {
     auto out = std::max(
         {expected.maxErrorSeconds, expected.maxReadOutageSeconds, expected.maxWriteOutageSeconds});
@@ -27,29 +28,31 @@ std::optional<int64_t> longestAllowedErrors(const api::ChaosExpectations& expect
 
 }  // namespace
 
-// Whether the run was aborted, and so does not wait for a recovery. A run that errors aborted still
-// waits if it may repair the application, to see whether a repair is needed.
+// Whether the run was aborted and skips the wait for a recovery. A run that was aborted for too
+// many errors still waits if `replaceBrokenPods` is set, to see whether pods need replacing.
 bool Turn::isCalledOff() const {
     const auto& s = step_.status;
     return !endedBy().empty() ||
            (!s.aborted.empty() && !(abortedByErrors(s) && spec_.safety.replaceBrokenPods));
 }
 
-// Whether the time limit has passed. The run still gets one poll to read the logs' last seconds.
+// Whether the run's time limit has passed. If the watch for a recovery began only in this
+// reconcile, the run gets one more reconcile to read the last seconds of the logs.
 bool Turn::isOutOfTime() const {
     const auto isWatched = [](const Status& one) { return one.recovery && one.recovery->since; };
     return late() && (isWatched(run_.status) || !isWatched(step_.status));
 }
 
-// Returns when the fault was over and the servers were back, or nullopt while the fault itself
-// explains errors or has only just ended.
+// Returns the time at which the fault was over and the pods that it hit had recovered. Returns
+// nullopt while the fault can still explain errors, or has only just ended.
 std::optional<base::WallTime> Turn::serversBackSince() const {
     const auto& s = step_.status;
     if (s.wholeAt) {
         return seenEnough() || late() ? faultOverAt() : std::nullopt;
     }
-    // Do not wait for unready pods that were not targets. A node fault counts all pods, and web
-    // pods that have not reconnected may stay unready.
+    // The tier has not recovered fully. That is enough if the only unready pods are web or worker
+    // pods that the fault did not hit. A node fault waits for all of the application's pods, and
+    // these may stay unready just because they have not reconnected.
     const auto subjects = fault_->subjects(scene());
     const auto unready = std::ranges::count_if(unreadyBystanders(seen_, s), [&](const auto& pod) {
         return std::ranges::count(subjects, pod.uid, &topology::Pod::uid) > 0;

@@ -14,7 +14,8 @@ namespace {
 // The time for new pods to warm up, and to serve enough requests to prove that all of them work.
 constexpr std::chrono::seconds kRepairShowsWithin{75};
 
-// The time in which new workers must raise the count. A later rise may come from retried jobs.
+// The time that new workers get to raise the application's counter of finished jobs. A later rise
+// does not prove that the repair helped, because retried jobs may cause it.
 constexpr std::chrono::seconds kWorkersResumeWithin{20};
 
 std::vector<topology::Pod> podsOfRepair(const Repair& repair, std::vector<topology::Pod> pods) {
@@ -49,8 +50,9 @@ bool Turn::mayRepair() const {
 // Returns the pods to replace, the unready ones first, because deleting those costs no capacity.
 std::vector<topology::Pod> Turn::podsToReplace(const Repair& repair) const {
     const auto& s = step_.status;
-    // Without added load or a lost server, only pods created during the run can be broken.
-    // Replacing the older ones would create more broken pods.
+    // A fault that adds load or hits a server, such as the database, can break any pod. Other
+    // faults can only break pods that started during the run. In that case the older pods are kept,
+    // because their replacements might be broken from the start too.
     const bool allWereExposed = fault_->addsRequests() || !fault_->serversHit(spec_, s).empty();
     auto out = podsOfRepair(repair, programsOf(seen_, s));
     const bool onlyUnready =
@@ -68,7 +70,7 @@ std::vector<topology::Pod> Turn::podsToReplace(const Repair& repair) const {
 void Turn::addRepair(const Harm& harm) {
     const Repair repair{.harm = harm, .startedAt = now()};
     const auto pods = podsToReplace(repair);
-    // Deleting the only web pod would also stop what still works.
+    // Keep the only ready web pod unless most requests fail. Deleting it would stop all service.
     const bool takesLastPod = !repair.isOfWorkers() && pods.size() == 1 && pods.front().ready &&
                               topology::readyCount(topology::ofTier(seen_.pods, "web")) == 1;
     if (!pods.empty() && (!takesLastPod || mostRequestsFail(seen_))) {
@@ -78,7 +80,8 @@ void Turn::addRepair(const Harm& harm) {
 
 void Turn::planRepairs() {
     const auto all = recovery().harm;
-    // If the ledger fails too, the servers are broken, and new pods could not even start.
+    // Skip the repair if the run's own test writes or test messages fail too. The database or the
+    // queue is then broken, and new pods could not even start.
     if (!mayRepair() || std::ranges::any_of(all, [](const Harm& harm) {
             return harm.kind == HarmKind::Writes || harm.kind == HarmKind::Messages;
         })) {
@@ -99,12 +102,12 @@ void Turn::replaceNextPod(Repair& repair) {
         step_.actions.emplace_back(KillPod{run_.namespace_, last->name, last->uid, std::nullopt});
         return;
     }
-    // Only new pods count: a broken one may become ready and unready by turns.
+    // Count only new pods, because a broken pod may alternate between ready and unready.
     const auto ready = std::ranges::count_if(pods, [&](const topology::Pod& pod) {
         return pod.serving() && isNewerThan(pod, repair.startedAt);
     });
     const auto remaining = podsToReplace(repair);
-    // An autoscaler may have removed pods, which get no replacement.
+    // Do not wait for a replacement if an autoscaler has lowered the number of pods.
     const auto* tier = repair.isOfWorkers() ? "workers" : "web";
     const auto desired = seen_.desired.find(tier);
     const bool isScaledDown =
@@ -129,7 +132,8 @@ void Turn::judgeRepair(Repair& repair) {
     const auto finishedAt = repair.finishedAt.value_or(now());
     const bool timeIsUp = now() >= finishedAt + kRepairShowsWithin;
     waiting_ = "watching whether the new pods work";
-    // During the closing check the load has stopped, so the check's counts are the only evidence.
+    // The closing check is a series of requests that reads the application's counters after the
+    // load has stopped. The repair has helped if those counters have changed since it began.
     if (auto& closing = recovery().closing) {
         if (seen_.series && seen_.series->closing) {
             noteAttempt(*seen_.series->closing, *closing);
@@ -144,7 +148,8 @@ void Turn::judgeRepair(Repair& repair) {
     const auto health = healthFrom(finishedAt);
     const bool lasts =
         std::ranges::any_of(health.harm, [&](const Harm& harm) { return isCuredBy(repair, harm); });
-    // Require the backlog to have shrunk, because it also stops growing if no more jobs arrive.
+    // Only a shrinking backlog shows that the new workers take jobs. A constant one may just mean
+    // that no more jobs arrive.
     const bool takesJobs = std::ranges::none_of(status().backlogs, [&](const Backlog& backlog) {
         return repair.harm.kind == HarmKind::Workers && backlog.worker == repair.harm.worker &&
                backlog.jobs > 0 && !backlog.grewBeforeFault && backlog.shrankAt < repair.startedAt;

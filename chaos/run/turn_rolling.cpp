@@ -8,12 +8,13 @@ namespace chaos::run {
 namespace {
 
 constexpr std::chrono::seconds kGoodSecondsBetweenTargets{5};
-// After this long with errors, the remaining targets are spared. Otherwise broken new pods would
-// replace all the working ones.
+// A oneAtATime fault deletes the next pod only once requests succeed again. If that takes this
+// long, it deletes no more pods, so that broken new pods cannot replace all the working ones.
 constexpr std::chrono::seconds kLongestWaitForGoodSeconds{75};
 
-// Whether the last seconds of `tail` have at most the usual error rate. A log's tail has no header,
-// so `probeStartedAt` supplies the start time of the series and its views.
+// Whether the last kGoodSecondsBetweenTargets of the probe's log (`tail`) all lie after `from`, and
+// have an error rate of at most `usualPercent`. `tail` lacks the log's header with the start time,
+// so `probeStartedAt` supplies it.
 bool lastSecondsAreGood(probe::Series tail, base::WallTime probeStartedAt, base::WallTime from,
                         int64_t usualPercent) {
     if (tail.seconds.empty()) {
@@ -35,7 +36,7 @@ bool lastSecondsAreGood(probe::Series tail, base::WallTime probeStartedAt, base:
 
 }  // namespace
 
-// Whether the pod was a target of a oneAtATime fault that was skipped.
+// Whether a oneAtATime fault selected this pod as a target, but then did not delete it.
 bool Turn::wasSpared(const topology::Pod& pod) const {
     return spec_.fault.oneAtATime &&
            std::ranges::any_of(step_.status.evidence, [&](const Evidence& one) {

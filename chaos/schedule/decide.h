@@ -3,14 +3,15 @@
 // Each scheduled time that passes without a run is counted once, under its reason. Intended skips
 // (suspension, quiet hours, the cooldown) are distinguished from failures.
 //
-// Only times after the last change of the timing count. Of several missed times, only the latest
-// starts a run, and only within startingDeadlineSeconds. lastScheduleTime never goes back, so a
-// clock that does cannot start a run twice. With the policy Forbid, a time stays due while another
-// run is active. Replace aborts that run, and the new run waits until the old one is cleaned up.
+// Times before the last edit of the schedule's timing are ignored. Of several missed times, only
+// the latest starts a run, and only within startingDeadlineSeconds. A clock that jumps back cannot
+// start a run twice, because lastScheduleTime only grows. If another run is active, the policy
+// Forbid delays the new run. Replace aborts the old run, and the new one waits for its cleanup.
 //
-// Quiet hours and the cooldown skip a time permanently. The cooldown requires that no run of this
-// schedule ended within it, and that the application has been Ready for as long. With a cooldown, a
-// Failed run stops the schedule until it is acknowledged.
+// The cooldown skips a time if this schedule's last run ended less than cooldownSeconds ago, or if
+// the application has not been Ready for that long. With a cooldown, a Failed run also stops the
+// schedule until a user acknowledges it. A time skipped for the cooldown or for quiet hours is not
+// run later.
 #pragma once
 
 #include <array>
@@ -64,8 +65,8 @@ Decision decide(const api::ChaosScheduleSpec& spec, const base::Cron& cron,
 // Returns the Failed run that has stopped the schedule, or null if there is none.
 const Child* stoppedBy(const api::ChaosScheduleSpec& spec, const Seen& seen);
 
-// Returns why the schedule now forbids the fault of its existing run for `due`. It repeats the
-// schedule's own checks in decide(), except the starting deadline.
+// Returns why the run that was created for the time `due` may no longer inject its fault, or
+// nullopt. It repeats the checks of decide(), except for the starting deadline.
 std::optional<ScheduleEvent> whyForbidden(const api::ChaosScheduleSpec& spec,
                                           const base::TimeZone& zone, const Seen& seen,
                                           base::WallTime due);

@@ -31,8 +31,8 @@ bool hasNewTiming(const base::Json& schedule, const ScheduleStatus& stored,
     if (stored.timingHash.empty()) {
         return edits > 0;
     }
-    // Two unobserved edits count as a change, because they may have suspended and resumed the
-    // schedule.
+    // The hash covers the timing fields and `suspend`. Two edits since the last reconcile, such as
+    // a suspend and a resume, can leave the hash unchanged, so they always count as new timing.
     return stored.timingHash != timingHashOf(spec) || edits > 1;
 }
 

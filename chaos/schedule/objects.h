@@ -1,6 +1,5 @@
-// Converts the API objects of a ChaosSchedule and its runs into the values that decide.h takes. The
-// schedule's reconciler and each run share these functions. Time zones come from the system's
-// database.
+// Converts the API objects of a ChaosSchedule and its runs into the inputs of decide.h. The
+// reconcilers of both schedules and runs use this. Time zones come from the system's tz database.
 #pragma once
 
 #include <string>
@@ -24,7 +23,7 @@ api::Part<Restore> restoreOfSchedule(const base::Json& schedule, const ScheduleS
 // Returns a digest of all the fields that decide when runs start.
 std::string timingHashOf(const api::ChaosScheduleSpec& spec);
 
-// Returns the state of a schedule and of the `runs` that it owns. The application's fields stay
+// Returns the state of a schedule and of its `runs`. The result's fields about the application stay
 // unset.
 Seen seenOf(const base::Json& schedule, const ScheduleStatus& stored, const Timetable& timetable,
             const std::vector<base::Json>& runs, base::WallTime now);

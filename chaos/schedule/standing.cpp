@@ -17,10 +17,11 @@ namespace {
 
 constexpr const char* kVerifiedCondition = "Verified";
 constexpr const char* kPausedReason = "Paused";
-// The number of consecutive inconclusive times that is a problem. A single one can be chance.
+// The condition Verified becomes False after this many scheduled runs in a row were skipped or gave
+// no verdict. A single one can be chance.
 constexpr int64_t kInconclusiveTimes = 2;
 constexpr int kMaxQuietTimes = 2000;
-// The limit on findings and caveats in a condition's message, well below the message's own limit.
+// The space for findings and caveats in a condition's message, well below the API server's limit.
 constexpr size_t kMaxNotesBytes = 8192;
 
 api::Condition conditionFor(const base::Json& schedule, const char* type, const char* status,
@@ -173,7 +174,7 @@ class RunRecord {
                          .findings = status.findings,
                          .caveats = report::caveatsOf(*object, status),
                          .harm = report::remainingHarm(*object)};
-        // Only reasons are compared, because the evidence differs with every run.
+        // Detect new findings by `reason` alone, because their evidence differs in every run.
         for (const auto& one : status.findings) {
             if (!std::ranges::contains(status_.findings, one.reason, &run::Finding::reason)) {
                 out.newFindings.push_back(one.reason);
@@ -183,7 +184,8 @@ class RunRecord {
     }
 
     void notify(const Notification& notification) {
-        // A stored status without `timingHash` has no record of the runs that were already reported.
+        // Every reconcile stores `timingHash`. A status without it does not record which runs were
+        // already reported, so a notification could be a duplicate.
         if (!now_.notifies || now_.stored.timingHash.empty()) {
             return;
         }
@@ -245,7 +247,7 @@ ScheduleStatus statusOfInvalid(const base::Json& schedule, const ScheduleStatus&
     if (auto restored = restoreOfSchedule(schedule, stored)) {
         status.restored = std::move(restored);
     }
-    status.timingHash = "invalid";  // so that any correction is a change of the timing
+    status.timingHash = "invalid";  // differs from any real hash, so a corrected spec is a change
     return status;
 }
 

@@ -1,6 +1,6 @@
 // Computes the status of a ChaosSchedule: whether it starts runs, and what its runs have shown.
-// Each finished run is counted once, in the write that moves `lastRunTime` past it, so the status
-// keeps the result after the run is deleted.
+// Each run is recorded once: only runs that finished after `lastRunTime` are added, and that time
+// then advances. The status keeps a result after its run is deleted.
 #pragma once
 
 #include <optional>
@@ -27,12 +27,11 @@ ScheduleStatus statusOf(const Reconciled& now);
 ScheduleStatus statusOfInvalid(const base::Json& schedule, const ScheduleStatus& stored,
                                const ScheduleEvent& problem, base::WallTime now);
 
-// Returns the kubectl command that resumes a schedule stopped by this run, without deleting the
-// run.
+// Returns the kubectl command that acknowledges a failed run, so that its stopped schedule resumes.
 std::string acknowledgeCommand(const std::string& namespace_, const std::string& runName);
 
-// Returns the problem that a schedule's status shows: it has stopped, its last run failed, or its
-// runs prove nothing. A suspension is deliberate, and is not a problem.
+// Returns the problem that a schedule's status shows, such as that it has stopped, its last run
+// failed, or its runs keep giving no verdict. A suspension is deliberate, and is not a problem.
 std::optional<ScheduleEvent> problemOf(const ScheduleStatus& status);
 
 }  // namespace chaos::schedule

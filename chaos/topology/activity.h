@@ -13,16 +13,15 @@ namespace chaos::topology {
 enum class Busy {
     No,
     Settling,   // not Ready, or rolling out; every run waits until that ends
-    Working,    // an operation runs, or HighErrorRate is set; only manual runs proceed
-    Exclusive,  // in maintenance or testing a canary; the probe would be blocked or skew the test
+    Working,    // in an operation (a switchover), or many errors; only manual runs start
+    Exclusive,  // in maintenance, or testing a canary release; every run is refused
 };
 
 struct Activity {
     Busy busy = Busy::No;
-    std::string why = {};  // has no changing figures, because a schedule writes it to its status
+    std::string why = {};  // the reason; free of changing numbers, as it is written to a status
 };
 
-// Returns what the application is busy with.
 Activity activityOf(const api::ScalableApp& spec);
 bool isImporting(const api::ScalableApp& spec);
 

@@ -110,7 +110,7 @@ void readServers(const api::ScalableApp& spec, App& out) {
     if (spec.database && spec.database->pooler) {
         out.poolers = spec.database->pooler->replicas;
     }
-    // A run never writes into a database that runs elsewhere, nor into an unfinished copy of one.
+    // Chaos runs must not write to an external database or to one that is still being imported.
     out.hasDatabase = spec.database && !isImporting(spec);
     out.hasQueue = spec.queue.has_value();
     if (spec.queue) {
@@ -183,7 +183,7 @@ App parseApp(const base::Json& app) {
     readConditionsAndWarnings(status, out);
     readSetsAndShards(status, out);
     if (!spec) {
-        // The operator rejects this spec too, but may not have updated the status yet.
+        // Count an invalid spec as not ready, because the operator may not have reported it yet.
         out.ready = false;
         out.readySince.reset();
         out.readyMessage = out.whyNoCacheFlush = "its spec is not valid: " + spec.error().message;

@@ -1,5 +1,5 @@
-// Parses the injectors of a pod, which are the ephemeral containers of Freeze faults. Their
-// arguments are the only record that the sweep needs to thaw the pod.
+// Parses a pod's injectors, the ephemeral containers that pause its processes in a Freeze fault.
+// Their arguments hold all that the controller needs to resume the processes later.
 #pragma once
 
 #include <cstdint>
@@ -13,7 +13,7 @@
 namespace chaos::topology {
 
 struct ProcessUser {
-    std::optional<int64_t> uid = {};  // empty for the pod's user, or failing that the image's
+    std::optional<int64_t> uid = {};  // if empty, the pod's `runAsUser` or the image's applies
     std::optional<int64_t> gid = {};
 };
 
@@ -22,18 +22,18 @@ struct Injector {
     bool thaws = false;
     std::string run;
     std::string runUid;
-    std::string containerId;  // the target container's ID when the injector was added
+    std::string containerId;  // the ID of the container to freeze, when the injector was added
     base::WallTime until;
     ProcessUser user;
     bool running = false;
     std::optional<int64_t> exitCode;
     base::WallTime finishedAt;
     std::string problem;  // why the kubelet cannot start the injector
-    std::string log;      // read only while a run waits for the freeze
+    std::string log;      // the injector's log; fetched only while a run waits for the freeze
 };
 
 struct Injection {
-    std::string container;    // the name of the first container, which is the target
+    std::string container;    // the name of the pod's first container, which is the one to freeze
     std::string containerId;  // without the runtime's prefix; empty if it is not running
     ProcessUser user;
     bool hostPid = false;

@@ -15,7 +15,7 @@ struct Tenant {
     std::string namespace_;
     std::string name;
     std::string app;     // the ScalableApp that the pod belongs to, if any
-    std::string runUid;  // the ChaosRun that owns the pod, such as a probe
+    std::string runUid;  // the UID of the ChaosRun that owns the pod, as for a probe pod
     bool ended = false;
     bool ofNode = false;        // a DaemonSet's pod or a static pod, which serves only its node
     bool controlPlane = false;  // a static pod of the cluster's control plane

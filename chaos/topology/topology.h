@@ -26,16 +26,16 @@ namespace chaos::topology {
 inline constexpr const char* kOptInLabel = "scalableapp.dev/chaos";
 inline constexpr const char* kOptInValue = "allowed";
 inline constexpr const char* kZoneLabel = "topology.kubernetes.io/zone";
-// The label of control plane nodes.
 inline constexpr const char* kControlPlaneLabel = "node-role.kubernetes.io/control-plane";
-// The annotation on a node under a fault: the run, the deadline and the node's previous state.
+// The annotation on a node that a fault affects. It records the run, the fault's deadline and the
+// node's previous state.
 inline constexpr const char* kMarkAnnotation = "scalableapp.dev/chaos-fault";
 
 // The annotation on a pod whose container a run killed: the run's UID and the earlier restart
 // count.
 inline constexpr const char* kStruckAnnotation = "scalableapp.dev/chaos-struck";
 
-// The first container of a pod, which is the serving container in every tier.
+// The container that runs the tier's program, such as `web` or `postgres`.
 struct Container {
     size_t index = 0;  // the index in `spec.containers`
     std::string image;
@@ -52,18 +52,18 @@ struct Pod {
     std::string uid;
     std::string tier;  // value of the tier label
     std::string node;
-    std::string address;     // the pod's IP address
-    std::string zone;        // the node's zone; empty if the node has none
-    std::string zoneLabel;   // the pod's own zone label; set only in per-zone workloads
-    std::string role;        // "Primary" or "Replica", as in spec.target.role, or empty
-    std::string version;     // the observed resourceVersion
-    bool annotated = false;  // the pod has at least one annotation
+    std::string address;
+    std::string zone;       // the node's zone; empty if the node has none
+    std::string zoneLabel;  // the pod's own zone label; set only in per-zone workloads
+    std::string role;       // "Primary" or "Replica", as in spec.target.role, or empty
+    std::string version;    // the observed resourceVersion
+    bool annotated = false;
     Container container;
     std::string struckBy;  // the run's UID from kStruckAnnotation; empty if absent
     int64_t restartsWhenStruck = 0;
     bool ready = false;
     bool ended = false;  // phase Succeeded or Failed, or every container terminated
-    // When the delete was accepted: the server's deletionTimestamp less the grace it granted.
+    // When the pod's deletion was requested: its deletionTimestamp minus the grace period.
     std::optional<base::WallTime> deletedAt;
     std::optional<base::WallTime> createdAt = {};
     std::optional<base::WallTime> readyChangedAt = {};
@@ -96,12 +96,12 @@ struct Scaler {
     int64_t scaleDownAfterSeconds = 0;
 };
 
-// An item of the application's status.sets.
+// A replicated group of server pods, such as a PostgreSQL cluster, as listed in status.sets.
 struct MemberSet {
     std::string tier;  // value of the tier label
     int64_t size = 0;
     std::string primary = {};  // the primary pod's name; empty if there is none
-    std::string binding = {};  // the Secret that the application logs in with
+    std::string binding = {};  // the name of the Secret with the application's login
 };
 
 // An item of the application's spec.queue.queues.
@@ -124,41 +124,42 @@ struct App {
     api::Platform platform;
     bool deleting = false;
     bool ready = false;
-    bool reconciling = false;    // a change is being rolled out
-    std::string readyMessage;    // the message of the Ready condition
+    bool reconciling = false;  // a change is being rolled out
+    std::string readyMessage;
     int64_t wantedReplicas = 0;  // the web tier's replicas or minReplicas
     int64_t startupSeconds = 0;  // how long a web pod may take to start
     int64_t webPort = 0;
     std::string healthHost;          // the health check's Host header; empty if it sets none
     std::vector<std::string> zones;  // the names of the spec's zones, except drained ones
-    int64_t balancers = 0;           // the desired number of load balancer pods
-    int64_t edges = 0;               // the desired number of CDN pods, over all zones
+    int64_t balancers = 0;
+    int64_t edges = 0;  // the desired number of CDN pods, over all zones
     int64_t poolers = 0;
     // These flags come from the spec, because a run may start before the application has a status.
     bool hasDatabase = false;
     bool hasQueue = false;
-    bool hasOtherWorkers = false;  // some workers take jobs from elsewhere, such as the database
+    bool hasOtherWorkers = false;  // some workers use neither a queue, Redis lists nor HTTP
     bool stickyClients = false;    // the load balancer keeps each client on one web pod
     std::map<std::string, AppQueue> queues = {};  // by name
     std::vector<MemberSet> sets;
-    std::map<int64_t, int64_t> shards;  // the cluster of each shard outside the database `app`
+    // Maps shard numbers to database cluster numbers. It omits shards still in the database `app`.
+    std::map<int64_t, int64_t> shards;
     std::optional<base::WallTime> readySince;
     Activity activity = {};
-    // The application's conditions, followed by its warnings and root cause, which have no
-    // `status`.
+    // The application's conditions, followed by its warnings and its root cause. Those two kinds
+    // are stored as conditions with an empty `status`.
     api::Conditions reports = {};
     std::vector<std::string> steppedDown = {};  // primaries that stepped down in the last 10 min
-    int64_t fallbackStatus = 0;  // the status of resilience.degradation.staticResponse; 0 for none
+    int64_t fallbackStatus = 0;  // the HTTP status of degradation.staticResponse; 0 for none
     std::string fallbackBody = {};
     std::string whyNoCacheFlush = {};  // why the cache must not be flushed; empty if it may be
     std::map<std::string, api::WorkerHttp> workerRoutes = {};  // by the name of the worker
-    std::set<std::string> ownServers = {};  // the valid fault.dependency.name values
-    // The serving release, which differs from the spec's after a failed migration or canary.
+    std::set<std::string> ownServers = {};  // servers that the operator runs, such as "Database"
+    // The release that the pods run. After a failed migration or canary, the spec is ahead of it.
     int64_t releaseNumber = 0;  // 0 if the status lists no release
     std::string image = {};
     int64_t drainSeconds = 0;
-    // The waiting jobs of each worker with a queue or Redis lists; nullopt if the status omits
-    // them.
+    // The number of waiting jobs, by worker name, for workers with a queue or Redis lists. A value
+    // is nullopt if the status omits it.
     std::map<std::string, std::optional<int64_t>> backlogs = {};
 };
 
@@ -179,11 +180,10 @@ const Tier* tierNamed(const std::string&);  // returns null for an unknown tier
 // Returns tiers(), plus a tier for each additional database cluster, labelled like "sharding/s1".
 const std::vector<Tier>& tiersAndClusters();
 const Tier* tierOf(const api::ChaosTarget& target);  // returns null for an unknown tier
-// Returns an object's tier label. For an additional database cluster, the set's ID is appended.
+// Returns an object's tier label, or one like "sharding/s1" for an additional database cluster.
 std::string tierLabelOf(const base::Json& object);
 const Tier* tierLabelled(const std::string&);
 
-// Returns the value of an object's label, or "" if the label is absent.
 std::string labelOf(const base::Json& object, const char* label);
 Pod parsePod(const base::Json& pod, const std::map<std::string, std::string>& zoneOfNode);
 App parseApp(const base::Json& app);
@@ -199,8 +199,8 @@ const Pod* primaryOf(const std::vector<Pod>& pods);
 std::vector<Pod> ofTier(const std::vector<Pod>& pods, const std::string& label);
 
 // Returns how many pods of a tier must still serve after the fault. That is the `desiredHealthy` of
-// its disruption budget or, without a budget, the desired replicas minus one, but at least one.
-// Workers without `http` have no minimum, because their jobs wait in the queue.
+// its disruption budget. Without a budget, it is the desired replicas minus one. The result is at
+// least 1, except for workers without `http`, whose jobs can wait in the queue.
 int64_t minimumOf(const App& app, const std::string& tier,
                   std::optional<int64_t> budgetDesiredHealthy);
 

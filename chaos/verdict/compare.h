@@ -1,5 +1,5 @@
-// Compares a run's prediction with its measurements, item by item. A wrong prediction does not fail
-// the run. It shows that the application is not fully understood.
+// Compares a run's forecast of the fault's effects with its measurements. A wrong forecast does not
+// fail the run. It shows that the application is not fully understood.
 #pragma once
 
 #include <vector>
@@ -8,10 +8,11 @@
 
 namespace chaos::run {
 
-// The text that replaces a prediction which could not be made. No observation matches it.
+// The placeholder for a value that the run could not forecast. It matches no measured value.
 inline constexpr const char* kNotKnown = "not known";
 
-// Returns the comparisons. `affectsReadiness` says that the fault makes its targets unready.
+// Pairs each forecast with its measurement. `affectsReadiness`: the fault makes its targets
+// unready.
 std::vector<Comparison> compare(const Status& status, bool affectsReadiness = true);
 
 }  // namespace chaos::run

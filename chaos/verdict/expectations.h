@@ -59,7 +59,8 @@ std::vector<Assertion> judgeAutoscaling(const Case& of);
 // Judges whether the tier had all its ready pods again by the end. Every run checks this.
 Assertion wholeAgain(const run::Status& status);
 
-// The bounds of the percentage of failed requests. They differ if the fault's end was not observed.
+// The lowest and highest possible percentage of failed requests. They differ if the fault's end was
+// not observed, because some requests may then belong either during or after the fault.
 struct Share {
     double least = 0;
     double most = 0;
@@ -74,12 +75,14 @@ std::string errorDuration(const run::ErrorMeasure& errors);
 // Returns text such as "48.00 % of the requests failed in the worst 5 s (120 of 250)".
 std::string errorPeak(const run::ErrorMeasure& errors);
 
-// Returns the name and value of the recovery time that is judged. For a lasting fault, it counts
-// from the fault's end. The value is empty if the tier never recovered.
+// Returns the name of the measurement that holds the recovery time, and its milliseconds (empty if
+// the tier never recovered). For a fault with a duration, the time counts from the fault's end.
 std::pair<const char*, std::optional<int64_t>> recovery(const run::Measurements& all);
-// Describes a recovery measurement in words, such as "recovered, after the fault's end".
+// Returns words for the measurement that recovery() named, such as "recovered, after the fault's
+// end".
 std::string since(const char* measure);
-// Formats a measurement as "4.2 s", or as "2.1 to 18.0 s" if it has two bounds.
+// Formats the duration `measure`, whose upper bound is `most` ms: "4.2 s", or "2.1 to 18.0 s" if
+// the lower bound in `all` differs.
 std::string took(const run::Measurements& all, const char* measure, int64_t most);
 std::string fixed(double value, int digits);
 std::string seconds(int64_t milliseconds);

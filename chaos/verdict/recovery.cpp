@@ -10,7 +10,7 @@ namespace {
 
 constexpr const char* kNotRecovered = "NotRecovered";
 constexpr const char* kBrokenAfterFault = "the application is broken after the fault: ";
-// The minimum observation before errors count as lasting. A client's back-off may take this long.
+// How long errors must last to count as permanent, since clients may wait this long to retry.
 constexpr std::chrono::seconds kShortestFairWatch{30};
 
 std::chrono::seconds watchedAfterRecovery(const run::Status& status) {
@@ -62,7 +62,8 @@ std::vector<Assertion> judgeRecovery(const Case& of) {
         return {};
     }
     if (recovery->harm.empty()) {
-        // A repair without recorded harm means that only the closing check found the workers idle.
+        // `harm` can be empty although the run had to replace pods (a "repair"). This happens only
+        // when its last check finds that the workers have stopped processing jobs.
         const auto repair = std::ranges::find_if(recovery->repairs, [](const run::Repair& one) {
             return one.outcome != run::RepairOutcome::DidNotHelp;
         });

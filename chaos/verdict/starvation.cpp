@@ -20,8 +20,8 @@ struct Coverage {
 std::vector<Coverage> coverageOf(const run::Status& status) {
     const auto& all = *status.measurements;
     std::vector<Coverage> out;
-    // Skip this if a probe pod ended early. Its seconds are then missing for another reason, which
-    // the verdict reports.
+    // The probe is the load generator. Count the seconds that it failed to measure only if none of
+    // its pods ended early, which the verdict reports separately.
     if (status.probeProblem.empty()) {
         const auto missed = all.during.missingSeconds + all.after.missingSeconds;
         out.push_back({"the probe", missed, missed + all.during.seconds + all.after.seconds});

@@ -1,4 +1,5 @@
-// Detects that a run's observers missed too much time for its figures to be reliable.
+// Detects gaps in a run's measurements, caused for example by a lack of CPU. Such gaps make the
+// run's figures unreliable.
 #pragma once
 
 #include <string>
@@ -7,8 +8,9 @@
 
 namespace chaos::verdict {
 
-// Returns a warning that names each observer (probe, ledger or controller) that missed at least a
-// fifth of its time. Returns "" if none did, or if nothing was measured.
+// Returns a warning that names each observer that missed at least a fifth of the time it should
+// have measured, or "". The observers are the HTTP probe, the chaos controller, and the ledgers,
+// which send test writes and test messages.
 std::string starvation(const run::Status& status);
 
 }  // namespace chaos::verdict

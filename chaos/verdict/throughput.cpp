@@ -3,7 +3,7 @@
 namespace chaos::verdict {
 namespace {
 
-// If two readings of the queue are further apart than this, the time of clearing is unknown.
+// If two readings of the queue's length are further apart, the time when it emptied is unknown.
 constexpr int64_t kMaxReadingGapMilliseconds = 2000;
 
 std::vector<Assertion> asserted(Grade grade, const char* reason, const std::string& name,
@@ -28,7 +28,7 @@ std::string rampSummary(const run::RampResult& ramp) {
     return out;
 }
 
-// Summarizes a burst for the verdict. `burst.queue` must be set.
+// Describes the result of a QueueBurst fault for the verdict. `burst.queue` must be set.
 std::string burstSummary(const run::BurstResult& burst) {
     const auto& queue = *burst.queue;
     std::string out = queue.clearedMilliseconds

@@ -1,5 +1,5 @@
-// The expectations about throughput: the rate that held in a LoadRamp, and the time in which the
-// workers cleared a QueueBurst. Both are entries in chaos/registry.cpp.
+// Judges the request rate that the application sustained in a LoadRamp, and the time that the
+// workers took to clear a QueueBurst. chaos/registry.cpp lists both expectations.
 #pragma once
 
 #include <string>

@@ -12,7 +12,7 @@ namespace {
 
 constexpr int64_t kMinutesOfAWeek = 10080;
 
-// Returns the CEL rule for a cron expression. It checks everything except the order within a range.
+// Returns the CEL rule for a cron expression. It does not detect a reversed range such as 5-1.
 std::string cronCel() {
     const auto field = [](const std::string& value) {
         const auto item = "([*?]|(" + value + ")(-(" + value + "))?)(/0*[1-9][0-9]*)?";
@@ -31,7 +31,8 @@ void checkScheduleStart(Fields& from, const std::string& start) {
         "`start` must be a cron expression with minute (0-59), hour (0-23), day of month (1-31), "
         "month (1-12) and day of week (0-6), for example `30 8 * * 1-5`";
     from.serverRule(rule, {kCel.c_str(), "start"});
-    // The operator refuses only the schedule, and goes on managing the rest of the application.
+    // Report a bad expression only in a strict parse, such as the offline check of a manifest. The
+    // operator rejects just this schedule, and keeps managing the rest of the application.
     if (const auto cron = base::Cron::parse(start); !cron && from.problem().refuseUnknown) {
         from.rule(false, rule + "; \"" + base::oneLine(start) + "\": " + cron.error().message,
                   kCheckedElsewhere);

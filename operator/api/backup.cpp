@@ -62,14 +62,15 @@ void readAzure(Fields& from, Bucket& out) {
                    "Secret with the key `AZURE_STORAGE_KEY` or `AZURE_STORAGE_SAS_TOKEN`.");
 }
 
-// Refuses Google's S3 endpoint, whose 404 for the deletion of a missing object fails pgBackRest.
+// Refuses Google's S3 endpoint. It returns 404 when a missing object is deleted, and pgBackRest
+// then fails.
 void refuseGoogleAsS3(Fields& from, const Bucket& bucket) {
     from.rule(!bucket.endpoint.contains("storage.googleapis.com"),
               "every backup fails at Google's S3 endpoint: use `gcs` instead of `s3`",
               {"!self.contains('storage.googleapis.com')", "endpoint"});
 }
 
-// Returns how many of `s3`, `gcs` and `azure` are set.
+// Reads the fields `s3`, `gcs` and `azure` into `out`, and returns how many of them are set.
 int readBuckets(Fields& parent, std::optional<Bucket>& out, bool isSource) {
     struct Kind {
         Store store;

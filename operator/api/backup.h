@@ -12,7 +12,7 @@ namespace api {
 
 enum class Store { S3, Gcs, Azure };
 
-// Returns the name of the store's field: "s3", "gcs" or "azure".
+// Returns the spec field for a kind of object storage: "s3", "gcs" or "azure".
 const char* fieldOf(Store store);
 
 struct Bucket {
@@ -22,7 +22,7 @@ struct Bucket {
     std::string region = "us-east-1";  // only for S3
     std::string account;               // only for Azure
     std::string path;
-    std::string secretName;  // empty: the pod's own identity
+    std::string secretName;  // the credentials; empty to use the pod's cloud identity
     bool operator==(const Bucket&) const = default;
 };
 
@@ -38,22 +38,22 @@ struct Backup {
     std::string schedule = "0 3 * * *";
     std::string timeZone;
     int64_t retentionDays = 14;
-    bool keepsServing = false;  // `whenStalled: KeepServing`
+    bool keepsServing = false;  // true for `whenStalled: KeepServing`
     std::optional<Bucket> bucket;
     std::string encryptionSecretName;  // empty: the operator creates the Secret
-    Storage storage{.sizeGiB = 20};    // used only without a bucket
+    Storage storage{.sizeGiB = 20};    // the backup volume, used without a bucket
     Rehearsal rehearsal;
     Resources resources;
     Overrides overrides;
     bool operator==(const Backup&) const = default;
 };
 
-// Either `application` or `bucket` is set.
+// The source of a restore. Either `application` or `bucket` is set.
 struct Restore {
     std::string application;
     std::optional<Bucket> bucket;
     std::string encryptionSecretName;
-    std::string targetTime;  // empty: the end of the archive
+    std::string targetTime;  // the time to restore to; empty for the latest state
     bool allowDamaged = false;
     bool operator==(const Restore&) const = default;
 };

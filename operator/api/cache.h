@@ -18,22 +18,22 @@ enum class CachePersistence { None, AppendOnly };
 struct Cache {
     std::string image = kRedisImage;
     CachePurpose purpose = CachePurpose::Cache;
-    bool highlyAvailable = true;  // three members with Sentinel instead of one
+    bool highlyAvailable = true;  // three Redis pods with Sentinel instead of one
     int64_t memoryMiB = 256;      // the container's memory limit
     std::string evictionPolicy;   // empty: the default for the purpose
     int64_t ttlSeconds = 300;     // passed to the application; Redis has no global TTL
     std::optional<CachePersistence> persistence;  // empty: the default for the purpose
     int64_t failoverAfterSeconds = 3;
-    Storage storage;  // a size of 0: derived from memoryMiB
+    Storage storage;  // the volume; it holds at least three times `memoryMiB`
     std::vector<NameValue> parameters;
     Overrides overrides;
     std::string proxyImage = kHaproxyImage;  // the HAProxy sidecar; not in the spec
-    // The next two are not in the spec. readWorkers() derives them for the set of `purpose: Cache`. The
-    // first is true if a worker names `redis.lists` in that set. The second is also true for a worker
-    // that does not say where its jobs are.
+    // Whether the Redis with `purpose: Cache` stores the workers' jobs. It does (`holdsJobs`) if a
+    // worker has `redis.lists`. It might (`mayHoldJobs`) if a worker has neither `queue` nor
+    // `http`, and so may take its jobs from Redis. readWorkers() sets these flags.
     bool holdsJobs = false;
     bool mayHoldJobs = false;
-    bool sessionsMayHoldJobs = false;  // like `mayHoldJobs`, for the session store
+    bool sessionsMayHoldJobs = false;  // like `mayHoldJobs`, for the Redis that stores sessions
     bool operator==(const Cache&) const = default;
 };
 

@@ -13,7 +13,7 @@ struct Canary {
     int64_t percent = 25;
     int64_t seconds = 300;
     int64_t slowMilliseconds = 1000;
-    bool automatic = true;  // `promotion: Automatic`
+    bool automatic = true;  // true for `promotion: Automatic`
     bool operator==(const Canary&) const = default;
 };
 

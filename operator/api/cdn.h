@@ -1,4 +1,4 @@
-// The fields of `spec.cdn`: the caching edges, and the providers that get an exported configuration.
+// The fields of `spec.cdn`: the nginx caches (edges), and external CDNs (providers) to configure.
 #pragma once
 
 #include <cstdint>
@@ -16,11 +16,11 @@ inline constexpr const char* kWebOrigin = "web";  // the application's own pods
 
 struct CacheKey {
     std::vector<std::string> headers;
-    // The only query parameters that the cache key has and the origin sees. Unset: all of them.
+    // The query parameters that the cache key includes and the origin gets. Unset means all.
     std::optional<std::vector<std::string>> query;
     bool operator==(const CacheKey&) const = default;
 
-    // Whether responses may differ by this request header. The name is case-insensitive.
+    // Whether `headers` contains this name, ignoring case.
     bool hasHeader(const std::string& name) const;
 };
 
@@ -30,7 +30,7 @@ struct CdnPath {
     int64_t clientTTLSeconds = 0;  // 0: clients revalidate on every request
     CacheKey cacheKey;
     int64_t negativeTTLSeconds = 10;
-    bool ttlFromOrigin = false;  // replaces the three lifetimes above
+    bool ttlFromOrigin = false;  // the origin's headers replace the three TTLs above
     std::vector<std::string> bypassCookies = {};
     bool compress = false;
     bool operator==(const CdnPath&) const = default;
@@ -61,7 +61,7 @@ struct CdnProvider {
     std::string name;
     CdnProviderType type = CdnProviderType::CloudFront;
     int64_t weight = 100;
-    std::string domain;  // assigned by the provider; empty: not known yet
+    std::string domain;  // the provider's domain for the site; empty until it is known
     bool operator==(const CdnProvider&) const = default;
 };
 
@@ -69,8 +69,8 @@ struct Cdn {
     std::string image = kNginxImage;
     int64_t replicasPerZone = 1;
     int64_t cacheSizeMiB = 512;
-    Resources resources;         // for each nginx pod; unset values get defaults
-    Overrides overrides;         // for the nginx pods
+    Resources resources;  // for each nginx pod; unset values get defaults
+    Overrides overrides;
     std::vector<CdnPath> paths;  // the first match applies
     int64_t staleIfErrorSeconds = 86400;
     int64_t staleWhileRevalidateSeconds = 60;

@@ -1,6 +1,6 @@
-// The spec of a ChaosExperiment and of a ChaosRun as typed values. The CRDs are generated from the same
-// code, so an object that was stored before a field existed gets the same default. The API server
-// checks the bounds, and the parser refuses only values that cannot work at all.
+// The spec of a ChaosExperiment and of a ChaosRun as typed values. The same code parses the spec
+// and generates the CRDs, so the parser and the API server give a missing field the same default.
+// The API server checks the bounds, and the parser refuses only values that cannot work at all.
 #pragma once
 
 #include <array>
@@ -35,7 +35,7 @@ struct ChaosTarget {
 };
 
 struct ChaosRamp {
-    int64_t stepRequestsPerSecond = 1;  // what each step adds to the previous one
+    int64_t stepRequestsPerSecond = 1;  // the increase of the rate at each step
     int64_t steps = 10;
     int64_t stepSeconds = 20;
     int64_t maxP99Milliseconds = 500;
@@ -57,7 +57,7 @@ struct ChaosBurst {
 inline constexpr int64_t kDefaultDelayMilliseconds = 200;
 
 struct ChaosDependency {
-    std::string name = {};  // empty: `host` is set
+    std::string name = {};  // such as "Database" or "Cache"; empty if `host` is set
     std::string host = {};
     std::optional<int64_t> port = {};  // empty: 443
     std::string effect = {};
@@ -69,14 +69,14 @@ struct ChaosFault {
     std::string type = "PodKill";
     std::optional<int64_t> graceSeconds;       // empty: the fault's own default
     std::optional<int64_t> durationSeconds;    // for a lasting fault; empty: 60
-    std::string method;                        // ZoneOutage: "" or Composite, Power
-    std::optional<int64_t> requestsPerSecond;  // LoadStep: the added load
-    std::optional<ChaosRamp> ramp = {};        // LoadRamp
-    std::optional<ChaosBurst> burst = {};      // QueueBurst
-    std::string part = {};                     // Freeze: "" or Server, Commits, Replication, Replay
-    std::optional<int64_t> percent = {};       // Freeze: share of each second; empty: 100
+    std::string method;                        // for ZoneOutage: Composite (default) or Power
+    std::optional<int64_t> requestsPerSecond;  // the load that a LoadStep adds
+    std::optional<ChaosRamp> ramp = {};        // only for LoadRamp
+    std::optional<ChaosBurst> burst = {};      // only for QueueBurst
+    std::string part = {};                     // the process that a Freeze stops; empty: Server
+    std::optional<int64_t> percent = {};       // how much of each second it is frozen; empty: 100
     std::optional<ChaosDependency> dependency = {};
-    bool oneAtATime = false;  // PodKill
+    bool oneAtATime = false;  // a PodKill deletes its targets one after another
     bool operator==(const ChaosFault&) const = default;
 
     int64_t lasts() const {
@@ -91,14 +91,14 @@ struct ChaosSteadyState {
     bool operator==(const ChaosSteadyState&) const = default;
 };
 
-// The parts of the probe's requests beyond their URL and plain headers, and what counts as success.
+// The requests that the load generator sends, and the response that it expects.
 struct ChaosRequest {
     std::string method = {};  // empty: GET
     std::optional<std::string> body = {};
     std::optional<int64_t> expectStatus = {};  // empty: any below 400
     std::optional<std::string> expectBody = {};
     std::string secretName = {};
-    std::map<std::string, std::string> secretKeys = {};  // by header name
+    std::map<std::string, std::string> secretKeys = {};  // header name to key in the Secret
     bool operator==(const ChaosRequest&) const = default;
 };
 
@@ -107,12 +107,12 @@ struct ChaosLoad {
     std::string path = "/";
     std::optional<std::string> host;  // empty: the host of the health check
     std::map<std::string, std::string> headers;
-    std::optional<int64_t> writesPerSecond;    // writes to a ledger in the database; empty: none
-    std::optional<int64_t> messagesPerSecond;  // ledger messages through the queue
+    std::optional<int64_t> writesPerSecond;    // test writes to the database; empty for none
+    std::optional<int64_t> messagesPerSecond;  // test messages sent through the queue
     std::optional<int64_t> cpuMillicores;      // the CPU request of each pod of the run
     ChaosRequest request = {};
-    std::vector<ChaosJourney> journeys = {};       // without the closing check
-    std::vector<ChaosJourney> closingChecks = {};  // checkJourneys allows one
+    std::vector<ChaosJourney> journeys = {};       // the request sequences of simulated visitors
+    std::vector<ChaosJourney> closingChecks = {};  // at most one journey, run after the load stops
     Overrides overrides = {};  // only labels, annotations, nodeSelector and tolerations
     bool operator==(const ChaosLoad&) const = default;
 };
@@ -127,8 +127,8 @@ struct ChaosAutoscaling {
 };
 
 struct ChaosQueue {
-    std::optional<int64_t> lostMessages;   // confirmed, but never delivered
-    std::optional<int64_t> maxDuplicates;  // messages that are delivered again
+    std::optional<int64_t> lostMessages;   // the limit on confirmed but undelivered messages
+    std::optional<int64_t> maxDuplicates;  // the limit on repeated deliveries
     bool operator==(const ChaosQueue&) const = default;
 
     bool asks() const { return lostMessages || maxDuplicates; }
@@ -149,11 +149,11 @@ struct ChaosExpectations {
     std::optional<int64_t> redundancyRestoredSeconds;
     std::string failover = "Ignore";  // Required | Forbidden | Ignore
     std::optional<int64_t> maxWriteOutageSeconds;
-    std::optional<int64_t> lostWrites;  // acknowledged, but missing at the end
+    std::optional<int64_t> lostWrites;  // the limit on acknowledged writes that go missing
     ChaosAutoscaling autoscaling;
     ChaosQueue queue;
-    std::optional<int64_t> minRequestsPerSecond = {};   // LoadRamp
-    std::optional<int64_t> backlogClearedSeconds = {};  // QueueBurst
+    std::optional<int64_t> minRequestsPerSecond = {};   // only for LoadRamp
+    std::optional<int64_t> backlogClearedSeconds = {};  // only for QueueBurst
     std::optional<int64_t> maxP99Milliseconds = {};
     std::optional<int64_t> reportedWithinSeconds = {};
     std::vector<ChaosJourneyExpectation> journeys = {};
@@ -168,14 +168,14 @@ struct ChaosSafety {
     bool expectOutage = false;
     bool allowSharedNodes = false;
     int64_t abortAfterSeconds = 300;
-    std::optional<int64_t> abortErrorPercent;  // a recent error rate that ends the fault
+    std::optional<int64_t> abortErrorPercent;  // the fault ends early above this error rate
     bool replaceBrokenPods = false;
     bool operator==(const ChaosSafety&) const = default;
 };
 
 struct ChaosExperimentSpec {
     std::string app;
-    int64_t runs = 1;      // consecutive runs for each generation
+    int64_t runs = 1;      // how often each version of the spec is run
     bool control = false;  // adds a first run with the load but without the fault
     ChaosTarget target;
     ChaosFault fault;
@@ -186,8 +186,8 @@ struct ChaosExperimentSpec {
     bool operator==(const ChaosExperimentSpec&) const = default;
 };
 
-// Parses the `spec` of a whole ChaosExperiment or ChaosRun. A run has an immutable copy of its
-// experiment's fields. An error names the field.
+// Parses the `spec` in `object`, which is a ChaosExperiment or a ChaosRun. A run's spec is an
+// immutable copy of its experiment's. An error names the field.
 base::Result<ChaosExperimentSpec> parseChaosSpec(const base::Json& object);
 // Declares the fields that an experiment, a run and the template in a ChaosSchedule share.
 void readChaosSpec(Fields& spec, ChaosExperimentSpec& out);

@@ -9,7 +9,7 @@
 namespace api {
 namespace {
 
-// The journey is one argument of the probe, and Linux limits an argument to 128 KiB.
+// The size limit of a journey's JSON, which the probe gets as one argument (Linux allows 128 KiB).
 constexpr size_t kMaxJourneyBytes = 60'000;
 constexpr TextBounds kJourneyName{
     .least = 1, .most = 32, .pattern = "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"};

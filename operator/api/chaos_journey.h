@@ -1,4 +1,5 @@
-// A journey in a chaos run's load: one visitor's requests. The controller and the probe both parse it.
+// A journey is the sequence of requests that one simulated visitor sends during a chaos run. The
+// chaos controller and the probe, which sends the requests, both parse it.
 #pragma once
 
 #include <cstdint>
@@ -17,14 +18,15 @@ namespace api {
 
 class Fields;
 
-// The admission policy has one rule for the Secret of each journey, so it must follow this limit.
+// If this limit changes, update the admission policy, which has a rule for each journey's Secret.
 inline constexpr size_t kMaxJourneys = 8;
 inline constexpr std::string_view kSecretPrefix = "secret.";
 inline constexpr const char* kUniqueValue = "unique";
 inline constexpr std::string_view kSucceededPrefix = "succeeded.";
 inline constexpr int64_t kDefaultClosingSeconds = 60;
 
-// Exactly one of `cookie`, `header`, `jsonPointer` and `after` is set.
+// A value to save from a response. Exactly one of `cookie`, `header`, `jsonPointer` and `after`
+// says where to find it. With `after`, it is the body's text between `after` and `until`.
 struct JourneyCapture {
     std::string name;
     std::string cookie;
@@ -56,12 +58,15 @@ struct ChaosJourney {
     std::vector<JourneyStep> login;
     std::vector<JourneyStep> steps;
     std::string json;  // the original text, for the probe
+    // Whether this journey is a closing check, which runs after the load has stopped.
     bool closingCheck = false;
-    std::optional<int64_t> withinSeconds = {};  // only for a closing check
+    // The time within which a closing check must pass. Other journeys leave it unset.
+    std::optional<int64_t> withinSeconds = {};
     bool operator==(const ChaosJourney&) const = default;
 };
 
-// The {{succeeded.JOURNEY}} in a step's `expectBody`, with the text around it.
+// A step's `expectBody`, split at the placeholder {{succeeded.JOURNEY}}. The placeholder matches a
+// counter in the response, such as the number of orders. Each successful JOURNEY should add one.
 struct ExpectedCount {
     std::string before;
     std::string journey;
@@ -75,7 +80,9 @@ base::Result<ChaosJourney> parseChaosJourney(const base::Json& item);
 
 // Checks the rules that the API server cannot check, such as that each placeholder has a value.
 base::Status checkJourney(const ChaosJourney& journey);
-// Checks all journeys of a load, and that the closing check fits them.
+// Checks all journeys (sequences of HTTP requests) of a load. A closing check is a journey that
+// runs after the load has stopped, and a load may have only one. Each {{succeeded.JOURNEY}} in the
+// closing check must name an existing journey.
 base::Status checkJourneys(const std::vector<ChaosJourney>& journeys,
                            const std::vector<ChaosJourney>& closingChecks);
 

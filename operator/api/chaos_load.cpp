@@ -21,7 +21,8 @@ std::string readLoadHeaderName(Fields& item) {
     return name;
 }
 
-// All headers come from one Secret, because an admission rule can afford only two permission checks.
+// Parses `headersFrom`, which can name only one Secret. An admission policy must check that the
+// experiment's author may read each Secret, and CEL's cost limit allows only two checks per rule.
 void readSecretHeaders(Fields& from, ChaosRequest& out) {
     from.requiredText("secretName", out.secretName, {1, 253}, "name a Secret in this namespace",
                       "Name of the Secret. The experiment's author needs permission to read it.");
@@ -52,7 +53,8 @@ void readLoadRequest(Fields& from, ChaosRequest& out) {
                 [&](Fields& secret) { readSecretHeaders(secret, out); });
 }
 
-// A service account or a patch is not offered, because it could run any program as another identity.
+// Declares `load.overrides`. It offers neither a service account nor a pod patch, because those
+// would let a user run any program under another identity.
 void readRunOverrides(Fields& load, Overrides& out) {
     load.object("overrides",
                 "Further settings of the pods that the run starts, for the policies of a cluster. "

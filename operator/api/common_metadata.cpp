@@ -21,7 +21,8 @@ struct MetadataPart {
 constexpr std::array<MetadataPart, 2> kMetadataParts{
     {{"labels", &CommonMetadata::labels}, {"annotations", &CommonMetadata::annotations}}};
 
-// Whether another controller would fight with the operator over this key. Patroni writes `status`.
+// Whether a controller owns this label or annotation key. Such keys are refused, because the
+// operator and that controller would keep overwriting each other. The key `status` is Patroni's.
 bool isKeyOfController(const std::string& key) {
     const std::array prefixes{"scalableapp.dev/",           "app.kubernetes.io/",
                               "apps.kubernetes.io/",        "batch.kubernetes.io/",
@@ -117,7 +118,7 @@ CommonMetadata commonMetadataIn(const Json& metadata) {
     for (const auto& part : kMetadataParts) {
         const auto present = metadata.value(part.field, Json::object());
         for (const auto& key : base::arrayAt(keys, std::string("/") + part.field)) {
-            // The list is not trusted, because anybody who may edit the object can write it.
+            // Skip a controller's keys, because anybody who may edit the object can forge `keys`.
             if (auto name = base::textAt(key, "");
                 present.contains(name) && !isKeyOfController(name)) {
                 auto value = base::textAt(present.at(name), "");

@@ -12,16 +12,16 @@ inline constexpr const char* kCommonKeysAnnotation = "scalableapp.dev/common-met
 
 void readCommonMetadata(Fields& spec, CommonMetadata& out);
 
-// Returns the common metadata of a whole resource that the API server has accepted.
+// Returns `spec.commonMetadata` of a ScalableApp object that the API server has accepted.
 CommonMetadata commonMetadataOf(const base::Json& app);
 
-// Adds the entries to `metadata`. An existing key came from a more specific field, and keeps its value.
+// Adds the common labels and annotations to `metadata`. A key that is already there keeps its
+// value, because a more specific field of the spec set it.
 void addCommonMetadata(const CommonMetadata& common, base::Json& metadata);
 
 // Returns the entries that addCommonMetadata has added to `metadata`, with their present values.
 CommonMetadata commonMetadataIn(const base::Json& metadata);
 
-// Undoes addCommonMetadata.
 void removeCommonMetadata(base::Json& metadata);
 
 }  // namespace api

@@ -38,11 +38,10 @@ struct ConditionBounds {
     bool checksReason = false;  // the schema requires the format of metav1.Condition's reason
 };
 
-// Declares the field `conditions` of a status.
 void declareConditions(StatusFields& f, Conditions& conditions, ConditionBounds bounds,
                        std::string_view about);
 
-// The conditions in the status of any kind.
+// Reads only `conditions` from the status of a resource of any kind.
 struct StatusConditions {
     Conditions conditions = {};
     void declare(StatusFields& f) { declareConditions(f, conditions, {.most = SIZE_MAX}, ""); }

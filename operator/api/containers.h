@@ -1,5 +1,5 @@
-// The further parts of a pod that runs the application's programs: `envFrom`, volumes, init containers,
-// sidecars and ports. Read the volumes before the containers, which refer to them.
+// The optional parts of the application's pods: `envFrom`, volumes, init containers, sidecars and
+// ports. Callers must parse the volumes before the containers, which refer to them.
 #pragma once
 
 #include <cstdint>
@@ -23,7 +23,7 @@ struct EnvSource {
 
 struct Container {
     std::string name;
-    std::string image;  // empty: the application's image, environment and volumes
+    std::string image;  // if empty, the container gets the application's image, env and volumes
     std::vector<std::string> command;
     std::vector<std::string> args;
     std::vector<EnvVar> env;
@@ -48,11 +48,12 @@ struct Port {
     bool operator==(const Port&) const = default;
 };
 
-// The API server multiplies the cost of a CEL rule by the bounds of all lists around it. With these
-// defaults, the rules for the containers of 16 workers would exceed its budget.
+// The size limits of a pod's container lists. Workers need lower limits than these defaults. The
+// API server multiplies a CEL rule's cost by the limits of all enclosing lists, and a list of 16
+// workers would exceed the server's cost limit.
 struct ContainerBounds {
-    size_t containers = 8;              // for init containers, and again for sidecars
-    size_t variables = kMostVariables;  // in the `env` of each container
+    size_t containers = 8;              // the most init containers, and also the most sidecars
+    size_t variables = kMostVariables;  // the most `env` entries of a container
 };
 
 void readEnvFrom(Fields& container, std::vector<EnvSource>& out);

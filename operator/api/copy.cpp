@@ -38,7 +38,8 @@ void readCopy(Fields& spec, std::optional<Copy>& out) {
                        "succeed before the migration or any other pod gets the data.");
             from.boolean("streamed", copy.streamed,
                          "If true, the copy waits for `kubectl scalableapp copy --load`.");
-            // Without a default in the CRD, which the API server would add to existing copies.
+            // `isolated` has no default in the CRD. The API server would apply a default to
+            // existing copies too, and so isolate copies that were created without isolation.
             bool isolated = false;
             from.flag("isolated", isolated,
                       "If false, the copy's programs may connect to any address. Otherwise a new "

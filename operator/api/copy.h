@@ -12,9 +12,10 @@ struct ScalableApp;
 
 struct Copy {
     std::string expiresAt;          // RFC 3339; empty: never
-    std::vector<std::string> mask;  // a command; empty: the data is not masked
-    bool streamed = false;          // the plugin loads the data
-    // Unset means isolated, unless an operator before 0.9 created the copy without isolation.
+    std::vector<std::string> mask;  // the command that masks the copied data; empty for none
+    bool streamed = false;          // the kubectl plugin loads the data into the copy
+    // Whether the copy's network is restricted. Unset means true, except in a copy that an operator
+    // before 0.9 created without isolation.
     std::optional<bool> isolated = {};
     bool operator==(const Copy&) const = default;
 };

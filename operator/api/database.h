@@ -29,7 +29,7 @@ struct DatabaseTls {
     bool operator==(const DatabaseTls&) const = default;
 };
 
-// The metadata of the ServiceAccounts of the members and the backup pods.
+// The annotations and labels for the ServiceAccounts of the PostgreSQL pods and the backup pods.
 struct ServiceAccountMetadata {
     std::vector<NameValue> annotations;
     std::vector<NameValue> labels;
@@ -42,13 +42,13 @@ struct Database {
     Storage storage{.sizeGiB = 10};
     std::optional<int64_t> maxSizeGiB;  // the limit of automatic volume growth
     int64_t growAtPercent = 85;
-    Resources resources;  // for each member; unset values get defaults
+    Resources resources;  // for each PostgreSQL pod; unset values get defaults
     // If unset, the strictest mode in which the loss of one standby does not stop writes.
     std::optional<Durability> durability;
-    std::vector<NameValue> parameters;  // only those of database_parameters.h
+    std::vector<NameValue> parameters;  // PostgreSQL settings (database_parameters.h)
     Overrides overrides;
     std::string locale = kDefaultLocale;
-    bool reindexes = false;  // `collationChange: Reindex`
+    bool reindexes = false;  // true for `collationChange: Reindex`
     ServiceAccountMetadata serviceAccount;
     DatabaseObjects objects;
     std::optional<DatabaseTls> tls;
@@ -56,12 +56,13 @@ struct Database {
     std::optional<Backup> backup;
     std::optional<Restore> restore;
     std::optional<Import> import;
-    std::optional<int64_t> upgradeTo;  // a major version of PostgreSQL
+    std::optional<int64_t> upgradeTo;  // the major version of PostgreSQL to upgrade to
     std::optional<Sharding> sharding;
-    // Not part of the spec. True if the data's own image has replaced a default that does not fit.
+    // Not part of the spec. True if `image` stays at its previous value, because the default image
+    // cannot use the stored data.
     bool keepsImage = false;
-    // Not part of the spec. The defaults for data of earlier major versions, and whether the planner
-    // has chosen one of them.
+    // Not part of the spec. The default images for older major versions of PostgreSQL.
+    // `hasEarlierImage` is true if `image` is one of them.
     std::vector<std::string> earlierImages = {kEarlierPostgresImages.begin(),
                                               kEarlierPostgresImages.end()};
     bool hasEarlierImage = false;

@@ -21,11 +21,11 @@ struct Import {
     bool operator==(const Import&) const = default;
 };
 
-// These two read fields of `spec.database`.
 void readExternal(Fields& database, std::optional<ExternalDatabase>& out);
 void readImport(Fields& database, std::optional<Import>& out);
 
-// These rules belong to the whole resource, because they depend on the status.
+// These forbid removing `import` or `restore` while it is in progress. The rules read the status,
+// so they are declared at the resource's root.
 void protectUnfinishedImport(Fields& root);
 void protectUnfinishedRestore(Fields& root);
 

@@ -9,7 +9,8 @@
 namespace api {
 namespace {
 
-// Whether PostgreSQL or Patroni uses the name, or its variable DATABASE_NAME_URL exists already.
+// Whether PostgreSQL, Patroni or the operator uses this database or role name. Each name gets a
+// variable DATABASE_<NAME>_URL, and those for `ro` and `direct` already exist.
 bool isReserved(const std::string& name) {
     static const std::set<std::string> kNames{"app",       "postgres",  "replicator", "rewind",
                                               "template0", "template1", "public",     "none",
@@ -47,7 +48,7 @@ void readDatabaseObjects(Fields& database, DatabaseObjects& out) {
         [&](Fields& item) {
             auto& one = out.databases.emplace_back();
             readName(item, one.name, "Name of the database and of its owner.");
-            // Only the API server checks this rule, so that an unchanged value passes.
+            // Only the API server checks this, because it lets an existing, unchanged name pass.
             item.serverRule(
                 "`name` is reserved for the pooler: choose none of all, pgbouncer and *_ro",
                 {"!self.matches('^(all|pgbouncer|.*_ro)$')", "name"});

@@ -13,7 +13,7 @@ namespace api {
 struct FurtherDatabase {
     std::string name;  // also the name of the owning role
     std::vector<std::string> extensions;
-    std::optional<int64_t> cluster = {};  // the number of a cluster of `sharding`
+    std::optional<int64_t> cluster = {};  // the cluster of `sharding` that hosts this database
     bool operator==(const FurtherDatabase&) const = default;
 };
 
@@ -24,7 +24,7 @@ struct DatabaseRole {
 };
 
 struct DatabaseObjects {
-    std::vector<std::string> extensions;  // in the application's database
+    std::vector<std::string> extensions;  // the extensions to create in the main database
     std::vector<FurtherDatabase> databases;
     std::vector<DatabaseRole> roles;
     bool operator==(const DatabaseObjects&) const = default;

@@ -13,11 +13,11 @@ bool looksLikeTimeZone(const std::string& value) {
     });
 }
 
-// The bounds are those of pg_settings, with four exceptions. Linux limits the keepalive settings.
-// Patroni has floors of its own for wal_keep_size,
-// max_connections, max_locks_per_transaction and max_worker_processes. PostgreSQL does not start
-// with room for less than two WAL segments. All kinds of processes share a limit of 262,143: a
-// server that runs ignores a higher sum, and fails on it at its next start.
+// Returns the PostgreSQL parameters with their bounds. Most bounds are those of pg_settings.
+// Narrower ones come from Linux (keepalive settings), Patroni (the minimums of wal_keep_size,
+// max_connections, max_locks_per_transaction and max_worker_processes) and the two WAL segments
+// that PostgreSQL needs to start. Process counts are capped, because a server fails at its next
+// start if their sum exceeds 262,143.
 const std::vector<DatabaseParameter>& databaseParameters() {
     using enum DatabaseParameter::Kind;
     constexpr int64_t kInt = std::numeric_limits<int32_t>::max();
@@ -69,7 +69,7 @@ const std::vector<DatabaseParameter>& databaseParameters() {
         {"max_wal_size", Number, 32, kInt, "MB"},
         {"max_worker_processes", Number, 2, kProcesses},
         {"min_wal_size", Number, 32, kInt, "MB"},
-        {"pg_stat_statements.max", Number, 100, 100000},  // its entries take shared memory
+        {"pg_stat_statements.max", Number, 100, 100000},  // capped, as entries use shared memory
         {"random_page_cost", Number, 0, kInt},
         {"seq_page_cost", Number, 0, kInt},
         {"shared_buffers", Number, 16, kInt / 2, "8kB"},

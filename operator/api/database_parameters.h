@@ -13,12 +13,12 @@ struct DatabaseParameter {
 
     std::string name;
     Kind kind = Kind::Number;
-    // The bounds of a number, in its unit.
+    // The bounds of a numeric setting, in `unit`.
     int64_t least = 0;
     int64_t most = 0;
     // The unit of a number that is written without one: "ms", "s", "B", "kB", "8kB", "MB" or empty.
     std::string unit = {};
-    std::vector<std::string> words = {};  // the values of a Word
+    std::vector<std::string> words = {};  // the allowed values if `kind` is Word
 };
 
 // Whether `value` has only the characters of a zone name ("America/Port-au-Prince") or of a POSIX time

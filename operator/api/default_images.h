@@ -1,9 +1,10 @@
-// The servers' images for applications that name none. Each has a full version, so that all nodes run
-// the same image, and no registry decides when it changes. Defaults are not stored in applications, so
-// they follow the operator. Each image is a version in tests/tested-versions, and a published tag of
-// the official image. A tier keeps its image if the default cannot use its data
-// (plan/stateful/data_image.h). The tag decides this, so if PostgreSQL's images move on from Debian 13,
-// name the system here, as in 18.20-trixie.
+// The default images of the servers. Each has a full version, so that all nodes run the same image
+// and no registry decides when it changes. Defaults are not stored in applications, so they change
+// with the operator. Each is a published official tag that tests/tested-versions lists.
+//
+// If the official PostgreSQL images move on from Debian 13, name the Debian release in the tag
+// here, as in 18.20-trixie. Another Debian release may sort text differently, which corrupts
+// indexes. plan/stateful/data_image.h can prevent such a switch only if the tag shows it.
 #pragma once
 
 #include <array>
@@ -16,12 +17,12 @@ inline constexpr const char* kPostgresImage = "postgres:18.7";
 inline constexpr const char* kRedisImage = "redis:8.8.0";
 inline constexpr const char* kRabbitmqImage = "rabbitmq:4.3.6";
 
-// The defaults for data of earlier major versions, newest first. A version stays here for as long
-// as PostgreSQL supports it.
+// The default images for databases of older major versions, newest first. A version stays here for
+// as long as PostgreSQL supports it.
 inline constexpr const char* kPostgres17Image = "postgres:17.12";
 inline constexpr std::array kEarlierPostgresImages{kPostgres17Image};
 
-// The prefixes that Docker and containerd add to a short name.
+// The prefixes that Docker and containerd add to a short image name such as "redis".
 inline constexpr const char* kDefaultImageDomain = "docker.io/";
 inline constexpr const char* kDefaultImageFolder = "library/";
 

@@ -15,7 +15,7 @@ struct Problem;
 struct TextBounds {
     size_t least = 0;
     size_t most = 0;
-    // Makes the empty string the schema's default, so that transition rules always see a value.
+    // Makes "" the schema's default, so that CEL rules that use `oldSelf` always see a value.
     bool emptyByDefault = false;
     const char* pattern = nullptr;  // checked only by the API server
 };
@@ -36,10 +36,10 @@ struct ListBounds {
 struct Cel {
     const char* rule = "";
     const char* at = "";
-    const char* messageExpression = "";  // names the values; empty: the fixed message
+    const char* messageExpression = "";  // CEL that builds the error message; may be empty
 };
 
-// Stands for a rule that the schema already enforces, by a field's bounds or by a rule of a parent.
+// Passed in place of a CEL rule if a field's bounds or a parent's rule already do the check.
 inline constexpr Cel kCheckedElsewhere{};
 
 // Whether the API server leaves an omitted object missing, or fills it in with its defaults.
@@ -67,7 +67,7 @@ class Description {
 
     void require(const char* name) { required_.push_back(name); }
     void rule(const std::string& message, const Cel& cel);
-    // Marks a list of strings as a set.
+    // Requires the strings in the list `name` to be unique.
     void different(const char* name);
 
     base::Json schema() const;

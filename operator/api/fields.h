@@ -1,9 +1,10 @@
-// Declares the fields of a JSON object. One function, such as `readWeb`, declares each field with its
-// bounds, its description and its traits (traits.h), and serves three purposes. It parses the object
-// and reports problems in the words of the API server. It yields the schema, from which crds/ and
-// docs/fields.md are generated. And it walks over a parsed spec (selection.h). The value of `out`
-// before the call is the field's default. The function must declare every field on every call, whatever
-// the object contains. A `Fields` refers to its object and its `Problem`, which must outlive it.
+// Declares the fields of a JSON object. One function, such as `readWeb`, declares each field with
+// its bounds, its description and its traits (traits.h). That function has three uses:
+// - to parse the object, and report problems in the words of the API server;
+// - to build the schema, from which crds/ and docs/fields.md are generated;
+// - to "walk" over an already parsed spec, and list, write or copy its fields (selection.h).
+// The value of `out` before the call is the field's default. The function must declare every field
+// on every call, whatever the object contains. The object and `Problem` must outlive the `Fields`.
 #pragma once
 
 #include <any>
@@ -34,10 +35,10 @@ struct FieldError {
 
 struct Problem {
     std::vector<FieldError> all;
-    bool sound = true;  // each field is valid by itself
+    bool sound = true;  // true if no single field is invalid by itself
     bool refuseUnknown = true;
-    // True if the API server has already validated the object. Then only numbers that cannot work at
-    // all are problems: those below 1, or below their minimum if that is lower.
+    // True if the API server has already validated the object. The parser then accepts a number
+    // outside its bounds, unless the number is below both 1 and the field's minimum.
     bool trusting = false;
 
     bool found() const { return !all.empty(); }
@@ -52,14 +53,14 @@ struct Problem {
 template <class Value>
 using Words = std::vector<std::pair<const char*, Value>>;
 
-// One pass of the declarations over a parsed value (selection.h).
+// The state of one pass over the fields of an already parsed spec (selection.h).
 struct Walk {
-    // `List` collects the declarations, `Write` produces JSON, and `Restore` assigns the values that
-    // `Save` took from another object.
+    // `List` collects the declarations, and `Write` produces JSON. To copy fields between two
+    // objects, `Save` reads their values from one, and `Restore` assigns them to the other.
     enum class Mode { List, Write, Save, Restore };
     struct Step {
         const Field* field = nullptr;  // Null if the walk skips the field.
-        bool isSelected = false;       // False if only members of the field are selected.
+        bool isSelected = false;       // False if only nested fields are selected.
     };
     using Reached = std::map<std::string, Step>;
 
@@ -73,12 +74,13 @@ class Fields {
   public:
     // Parses `object`. A value that is not an object is a problem, and reads as an empty object.
     Fields(const base::Json& object, std::string path, Problem& problem);
-    // Builds `description` instead of reading. Each object and list is entered once.
+    // Builds the schema in `description` instead of parsing. Each object and list is visited once.
     Fields(Description& description, Problem& problem);
-    // Walks over the members of `parent` instead of reading. No field is present.
+    // Visits the already parsed fields inside `parent`. There is no JSON, so find() returns null.
     Fields(Walk& walk, const Field& parent, Problem& problem);
 
-    // These set the traits of the next field that is declared. The subscript comes first.
+    // These set the traits (traits.h) of the next declared field. operator[] replaces all traits,
+    // so call it before the other two.
     Fields& operator[](Traits traits);
     Fields& naming(Names names) {
         nextTraits().names = names;
@@ -88,10 +90,10 @@ class Fields {
         nextTraits().alwaysWritten = true;
         return *this;
     }
-    // Returns the traits of a member that declares none.
+    // Returns the traits that a field of this object gets if it declares none.
     Traits inherited() const;
 
-    // In a walk, the value is already parsed, so a declaration must not reset or derive anything.
+    // Whether this pass visits an already parsed spec, whose values must not be reset or derived.
     bool walks() const { return walk_ != nullptr; }
     bool writes() const { return walks() && walk_->mode == Walk::Mode::Write; }
     base::Json takeWritten() { return std::move(written_); }
@@ -101,7 +103,7 @@ class Fields {
     // Makes a field required. Call this before the field is declared.
     const base::Json* require(const char* name, const char* remedy);
 
-    // `about` is the field's description. If it is empty, the field is left out of the schema.
+    // Declares a string. `about` is its description; if that is empty, the schema omits the field.
     void text(const char* name, std::string& out, TextBounds bounds, std::string_view about);
     void text(const char* name, std::optional<std::string>& out, TextBounds bounds,
               std::string_view about);
@@ -112,11 +114,11 @@ class Fields {
     void integer(const char* name, std::optional<int64_t>& out, int64_t least, int64_t most,
                  std::string_view about);
     void boolean(const char* name, bool& out, std::string_view about);
-    // A boolean without a default in the schema, which the API server would add to stored objects.
+    // Like boolean(), but the schema has no default, so the API server does not fill the field in.
     void flag(const char* name, bool& out, std::string_view about);
     void oneOf(const char* name, std::string& out, const std::vector<std::string>& values,
                std::string_view about);
-    // An enum with a value for each word. An optional `out` stays empty if the field is omitted.
+    // Declares an enum spelled as in `words`. An optional `out` stays empty if the field is absent.
     template <class Value>
     void oneOf(const char* name, std::optional<Value>& out,
                const Words<std::type_identity_t<Value>>& words, std::string_view about);
@@ -131,7 +133,7 @@ class Fields {
                const std::vector<std::string>& values, std::string_view about);
     void textMap(const char* name, std::map<std::string, std::string>& out, size_t maxProperties,
                  size_t maxLength, std::string_view about);
-    // An object that is written either as an object or as JSON text. `out` gets the text.
+    // Declares a field that takes an object or a string of JSON. `out` always gets JSON text.
     void jsonObject(const char* name, std::string& out, size_t maxLength, std::string_view about);
     // A map of quantities by resource name, kept as written: {"cpu": "100m"}.
     void quantities(const char* name, std::map<std::string, std::string>& out,
@@ -142,7 +144,8 @@ class Fields {
     // Calls `read` if the object is present.
     void object(const char* name, std::string_view about, const std::function<void(Fields&)>& read,
                 Absent absent = Absent::Missing);
-    // These two also create the item or the object. A walk needs them to visit existing ones.
+    // These overloads also create the items or the object in `out`. A walk over a parsed spec can
+    // only enter lists and objects that are declared this way.
     template <class Item>
     void list(const char* name, std::vector<Item>& out, ListBounds bounds, std::string_view about,
               const std::function<void(Fields&, std::type_identity_t<Item>&)>& read);
@@ -150,10 +153,12 @@ class Fields {
     void object(const char* name, std::optional<Value>& out, std::string_view about,
                 const std::function<void(Fields&, std::type_identity_t<Value>&)>& read);
 
-    // A rule across fields, which is a problem unless it `holds`. As in the API server, it counts only
-    // while every field is valid by itself, because a missing field would also break unrelated rules.
+    // Declares a rule across fields, and reports `message` if `holds` is false. Like the API
+    // server, it reports nothing if a single field is already invalid. Otherwise one missing field
+    // would also produce errors from unrelated rules.
     void rule(bool holds, const std::string& message, const Cel& cel);
-    // A rule for the API server only. It either concerns a change, or is checked here in another way.
+    // Declares a CEL rule that only the API server checks. Use it for rules about updates, and for
+    // rules that the parser checks in another way.
     void serverRule(const std::string& message, const Cel& cel);
     // Requires the strings of a list that has already been read to be unique.
     void different(const char* name, const std::vector<std::string>& texts);
@@ -167,7 +172,7 @@ class Fields {
 
   private:
     Traits& nextTraits();
-    // Consumes the traits of the next field, and returns its part in the walk.
+    // Returns how the current walk treats the field `name`, and clears the traits set for it.
     Walk::Step step(const char* name);
     // Saves or restores a selected value. Returns true if the caller has to list or write the field.
     template <class Value>
@@ -186,7 +191,8 @@ class Fields {
     bool isOneOf(const std::string& path, const base::Json& value,
                  const std::vector<std::string>& values);
     bool textWithin(const std::string& path, const base::Json& value, TextBounds bounds);
-    // Reports this item if an earlier item has the same key.
+    // Reports this list item if its field `key` has a value in `seen`, and adds the value to
+    // `seen`.
     void refuseTwice(const char* key, std::set<std::string>& seen);
     // Whether the field goes into the schema.
     bool describes(std::string_view about) const {
@@ -205,7 +211,7 @@ class Fields {
     base::Json written_;
 };
 
-// Returns the schema of the object that `read` declares. Problems are mistakes in the declarations.
+// Returns the schema of the object that `read` declares. Faulty declarations go to `problem`.
 base::Json describe(const std::function<void(Fields&)>& read, Problem& problem);
 
 // Returns the candidate of which `text` is probably a misspelling, or an empty string.

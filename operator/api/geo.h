@@ -19,10 +19,10 @@ enum class Forward { Writes, All, ByMethod };
 
 struct Region {
     std::string name;
-    std::string database;  // "host:port"
-    std::string web;       // "https://host" or "http://host:port"
+    std::string database;  // the address of the region's database, as "host:port"
+    std::string web;       // the region's URL: "https://host" or "http://host:port"
     std::vector<std::string> continents;
-    std::vector<std::string> clusters = {};  // like `database`, for cluster 1, 2 and so on
+    std::vector<std::string> clusters = {};  // the addresses of shard clusters 1, 2 and so on
     bool operator==(const Region&) const = default;
 };
 
@@ -47,7 +47,7 @@ struct Geo {
     std::string region;
     bool dns = true;  // whether DNS records are exported
     std::vector<Region> regions = {};
-    PrimaryRegion primary = {};  // only with `regions`
+    PrimaryRegion primary = {};  // the region that takes writes; used only with `regions`
     RegionService service = {};
     Forward forward = Forward::Writes;
     bool operator==(const Geo&) const = default;
@@ -66,7 +66,8 @@ void readGeo(Fields& spec, std::optional<Geo>& out);
 void checkWithRegions(Fields& spec, const std::optional<Geo>& geo,
                       const std::optional<Database>& database, const LoadBalancer& loadBalancer);
 
-// Declares the transition rules at the root, because they also apply when `geo` is removed.
+// Declares the validation rules for changes to `geo`. They are on the schema's root, so that they
+// also apply when `geo` is removed.
 void protectRegions(Fields& root);
 
 }  // namespace api

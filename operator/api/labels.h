@@ -7,19 +7,19 @@ inline constexpr const char* kAppLabel = "scalableapp.dev/app";
 inline constexpr const char* kTierLabel = "scalableapp.dev/tier";
 inline constexpr const char* kZoneLabel = "scalableapp.dev/zone";
 inline constexpr const char* kRoleLabel = "scalableapp.dev/role";
-// Distinguishes the sets of a tier: the Redis sets, or the further clusters of a sharded database.
+// Tells the server groups of a tier apart: the Redis instances, or a sharded database's clusters.
 inline constexpr const char* kSetLabel = "scalableapp.dev/set";
 // "true" on the pods, the Deployment and the PodDisruptionBudget of a worker with `http`.
 inline constexpr const char* kHttpLabel = "scalableapp.dev/http";
 
-// The name of the target application, on a ChaosRun until the run has ended.
+// The label on a ChaosRun that names the application under test. It is removed when the run ends.
 inline constexpr const char* kChaosLabel = "scalableapp.dev/chaos-running";
 
-// Requests a switchover, on the pod of a database's primary until that pod is replaced as primary. The
-// value is the successor's name, or "any".
+// The annotation that requests a switchover. It stays on the database's primary pod until another
+// pod is primary. The value is the successor's name, or "any".
 inline constexpr const char* kSwitchoverAnnotation = "scalableapp.dev/switchover";
 
-// The tier of the pods of `kubectl scalableapp run`.
+// The value of kTierLabel on the pods that `kubectl scalableapp run` starts.
 inline constexpr const char* kRunTier = "run";
 
 }  // namespace api

@@ -12,8 +12,8 @@ namespace api {
 // Returns where the field at `path` belongs, or an empty string if that is unknown.
 std::string whereItBelongs(const std::string& path);
 
-// Returns advice for a map that was written in place of a list of names and values, or an empty string
-// if `field` is no such list. The advice omits the values, which may be secret.
+// Returns advice for a user who wrote a map where `field` takes a list of names and values. Returns
+// "" for any other field. The advice omits the values, which may be secret.
 std::string listForMap(const std::string& field, const base::Json& map);
 
 }  // namespace api

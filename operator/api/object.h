@@ -1,4 +1,5 @@
-// Reads the controller, deletion and conditions of any Kubernetes object. Results point into it.
+// Reads the controlling owner, the deletion state and the conditions of any Kubernetes object. The
+// returned pointers and string views refer to that object.
 #pragma once
 
 #include <string_view>
@@ -14,7 +15,8 @@ struct Controller {
     std::string_view uid;
 };
 
-// Returns the owner that is marked `controller`. Other tools add owners, in any order.
+// Returns the owner that is marked `controller`. It need not be the first, as other tools add
+// owners.
 Controller controllerOf(const base::Json& object);
 bool isControlledBy(const base::Json& object, const base::Json& owner);
 
@@ -22,7 +24,6 @@ bool isDeleting(const base::Json& object);
 
 // Returns null if the status has no condition of that type.
 const base::Json* conditionOf(const base::Json& object, std::string_view type);
-// Whether the condition is present and True.
 bool hasCondition(const base::Json& object, std::string_view type);
 
 }  // namespace api

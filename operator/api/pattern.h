@@ -1,4 +1,4 @@
-// Rules on the format of a text field, written once for the offline check and for the API server.
+// Format rules for text fields. Each rule is used both by our own validation and by the API server.
 #pragma once
 
 #include <string>
@@ -18,7 +18,7 @@ void requirePattern(Fields& from, const char* name, const std::string& value, co
 void requirePatternOfItems(Fields& from, const char* name, const std::vector<std::string>& values,
                            const char* pattern, const char* remedy);
 
-// Declares a field that names a Secret with keys to the application's data, in its namespace.
+// Declares a field that names a Secret whose credentials give access to the application's data.
 void readSecretName(Fields& from, const char* name, std::string& out, std::string_view about);
 
 }  // namespace api

@@ -1,4 +1,4 @@
-// Properties of the cluster that Kubernetes leaves to its installer.
+// Properties that differ between Kubernetes clusters, such as the DNS domain.
 #pragma once
 
 #include <string>
@@ -12,7 +12,8 @@ inline constexpr const char* kDefaultClusterDomain = "cluster.local";
 struct Platform {
     std::string domain = kDefaultClusterDomain;
     bool ipv6 = false;  // a Service's first or only address is IPv6
-    // Admission gives each pod a user ID from its namespace's range, and refuses others.
+    // True on OpenShift, which gives each pod a user ID from its namespace's range and refuses
+    // other IDs.
     bool openShift = false;
     bool operator==(const Platform&) const = default;
 };

@@ -11,7 +11,8 @@ namespace {
 
 using base::Json;
 
-// Main containers come before the operator's own sidecars, so `backup` only matches in a Job's pod.
+// The names of main containers. A pod's first container with such a name is its main one. A sidecar
+// named `backup` is never chosen, because it is listed after the main container.
 constexpr std::array<std::string_view, 12> kMainContainers{
     "web",     "worker", "task",      "postgres", "redis",  "rabbitmq",
     "haproxy", "nginx",  "pgbouncer", "bucket",   "backup", "probe"};

@@ -14,10 +14,9 @@
 
 namespace api {
 
-// Whether the Ready condition is True and the pod is not terminating.
+// Whether the Ready condition is True and the pod is not being deleted.
 bool isReadyPod(const base::Json& pod);
 
-// Returns when the pod last became ready or unready.
 std::optional<base::WallTime> readinessChangedAt(const base::Json& pod);
 
 // Returns the container that runs the tier's program, such as `web` or `postgres`. In a pod that the
@@ -28,7 +27,7 @@ size_t mainContainerIndex(const base::Json& pod);
 struct ContainerExit {
     int64_t code = 0;
     std::string reason;
-    std::string message;  // the termination message
+    std::string message;
     std::optional<base::WallTime> startedAt;
     std::optional<base::WallTime> finishedAt;
 };

@@ -40,12 +40,12 @@ struct EnvVar {
     std::optional<std::string> value;
     std::optional<KeyReference> secretKeyRef;
     std::optional<KeyReference> configMapKeyRef;
-    std::string fieldRef;          // "metadata.name"
-    std::string resourceFieldRef;  // "limits.memory"
+    std::string fieldRef;          // a field of the pod, such as "metadata.name"
+    std::string resourceFieldRef;  // a container resource, such as "limits.memory"
     bool operator==(const EnvVar&) const = default;
 };
 
-// The volume of each member of a tier that holds data.
+// The persistent volume of each pod in a tier that holds data.
 struct Storage {
     int64_t sizeGiB = 0;
     std::string storageClassName = {};  // empty: the cluster's default
@@ -72,12 +72,12 @@ struct Overrides {
     bool operator==(const Overrides&) const = default;
 };
 
-// Describes `overrides` of workers, the migration and jobs.
+// The schema's description of `overrides` in workers, the migration and jobs.
 inline constexpr const char* kOverridesBesideWeb =
     "Further settings of the pods. `nodeSelector`, `tolerations`, `serviceAccountName` and "
     "`imagePullSecrets` default to those in `web.overrides`.";
 
-// Describes `overrides` of the pooler and of backups.
+// The schema's description of `overrides` in the pooler and backups.
 inline constexpr const char* kOverridesBesideDatabase =
     "Further settings of the pods. `nodeSelector`, `tolerations` and `imagePullSecrets` default to "
     "those in `database.overrides`.";
@@ -94,15 +94,15 @@ inline constexpr size_t kMostVariables = 128;
 
 void readEnv(Fields& from, std::vector<EnvVar>& out, std::string_view about = kAboutEnv,
              size_t most = kMostVariables);
-// Declares `storage` with the description `about`. `more` declares further members.
+// Declares the object `storage` with the description `about`. `more` declares extra fields in it.
 void readStorage(Fields& tier, Storage& out, std::string_view about,
                  const std::function<void(Fields&)>& more = {});
-// Declares only the members of `storage`, for a tier that has its own transition rules.
+// Like readStorage(), but declares only the inner fields, without the rules that restrict changes.
 void readStorageFields(Fields& from, Storage& out);
 void readTolerations(Fields& overrides, std::vector<Toleration>& out);
 void readResources(Fields& tier, Resources& out, std::string_view about);
 void readOverrides(Fields& tier, Overrides& out, std::string_view about);
-// Declares the user's annotations for a generated object, and refuses the operator's own prefix.
+// Declares a field of annotations for a generated object. It refuses the operator's key prefix.
 void readAnnotations(Fields& from, std::vector<NameValue>& out, std::string_view about);
 void readLabels(Fields& from, std::vector<NameValue>& out, std::string_view about);
 void readPullSecrets(Fields& from, std::vector<std::string>& out, std::string_view about);

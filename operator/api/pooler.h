@@ -19,9 +19,9 @@ inline constexpr int64_t kTransactionPoolSize = 20;
 struct Pooler {
     std::string mode = kSessionMode;
     int64_t replicas = 2;
-    int64_t maxClientConnections = 1000;      // for each pod
-    int64_t poolSize = kTransactionPoolSize;  // for each pod
-    // Whether the spec has these fields. Their defaults depend on other fields.
+    int64_t maxClientConnections = 1000;      // the limit for each pooler pod
+    int64_t poolSize = kTransactionPoolSize;  // server connections of each pooler pod
+    // Whether the spec sets `mode` and `poolSize`, whose defaults depend on other fields.
     bool namesMode = false;
     bool namesPoolSize = false;
     Resources resources;
@@ -33,8 +33,8 @@ struct Pooler {
 void readPooler(Fields& database, const std::vector<NameValue>& parameters,
                 std::optional<Pooler>& out);
 
-// Applies the defaults of `Transaction` mode to a pooler whose spec names no mode. Shards need this,
-// and so does a pooler that was created while `Transaction` was the default.
+// Applies the defaults of `Transaction` mode if the spec sets no mode. This is for sharded
+// databases, and for poolers that were created while `Transaction` was the default.
 void defaultToTransactionMode(Pooler& pooler);
 
 }  // namespace api

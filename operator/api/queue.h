@@ -19,7 +19,7 @@ struct MessageQueue {
     int64_t deliveryLimit = 20;             // redeliveries before a message is dead-lettered
     int64_t messageTTLSeconds = 0;          // 0: no limit
     std::optional<int64_t> maxLength = {};  // further messages are dropped; empty: no limit
-    std::string brokerName = {};            // the name in RabbitMQ; empty: `name`
+    std::string brokerName = {};            // the queue's name in RabbitMQ; defaults to `name`
     bool operator==(const MessageQueue&) const = default;
 };
 
@@ -29,7 +29,7 @@ struct Queue {
     Storage storage{.sizeGiB = 5};
     Resources resources;  // for each broker; unset values get defaults
     std::vector<MessageQueue> queues;
-    std::vector<NameValue> parameters;  // keys of rabbitmq.conf
+    std::vector<NameValue> parameters;  // settings for rabbitmq.conf
     Overrides overrides;
     bool operator==(const Queue&) const = default;
 };

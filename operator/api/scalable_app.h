@@ -1,6 +1,6 @@
-// A ScalableApp as a typed value, with every default filled in. crds/scalableapps.yaml is generated
-// from the same code, so the offline check and the API server agree (tests/api/cases tests both). The
-// operator ignores unknown fields, because a newer CRD may add them to an object as defaults.
+// A ScalableApp as a typed value, with every default filled in. The code that parses it also
+// generates crds/scalableapps.yaml, so this parser and the API server accept the same objects (see
+// tests/api/cases). The operator ignores unknown fields, which a newer CRD may add as defaults.
 #pragma once
 
 #include <algorithm>
@@ -37,7 +37,7 @@ namespace api {
 inline constexpr const char* kApiVersion = "scalableapp.dev/v1alpha1";
 inline constexpr const char* kKind = "ScalableApp";
 
-// The number of web pods without autoscaling. The schema cannot show such a conditional default.
+// The default number of web pods. The schema omits it, because it does not apply with autoscaling.
 inline constexpr int64_t kDefaultWebReplicas = 2;
 
 struct Health {
@@ -61,7 +61,7 @@ struct Web {
     std::optional<int64_t> replicas;  // never together with autoscaling
     std::optional<Autoscaling> autoscaling;
     std::optional<Canary> canary;
-    bool recreates = false;  // `rollout: Recreate`
+    bool recreates = false;  // true for `rollout: Recreate`
     Health health;
     int64_t drainSeconds = 5;
     std::optional<int64_t> warmUpSeconds;
@@ -69,7 +69,6 @@ struct Web {
     Overrides overrides;
     bool operator==(const Web&) const = default;
 
-    // These return the minimum and the maximum number of pods that the spec allows.
     int64_t leastReplicas() const {
         return autoscaling ? autoscaling->minReplicas : replicas.value_or(kDefaultWebReplicas);
     }
@@ -88,7 +87,7 @@ enum class Management { Manage, Observe };
 enum class DeletionPolicy { Retain, Delete };
 
 struct ScalableApp {
-    // Defined in the source, because every file that copies an application would compile them again.
+    // These are defined in the .cpp file, so that they are compiled only once.
     ScalableApp();
     ScalableApp(const ScalableApp& other);
     ScalableApp(ScalableApp&& other) noexcept;
@@ -120,7 +119,7 @@ struct ScalableApp {
     std::optional<Cdn> cdn;
     std::optional<Geo> geo;
     std::optional<Database> database;
-    // `database.external`; `database` is then empty.
+    // Set from `spec.database.external`. In that case, `database` is empty.
     std::optional<ExternalDatabase> externalDatabase;
     std::optional<Cache> cache;
     std::optional<Queue> queue;
@@ -132,7 +131,7 @@ struct ScalableApp {
     Monitoring monitoring;
     std::optional<Copy> copy;
 
-    // Not part of the spec. The operator sets the platform, and other programs read it from the status.
+    // Facts about the Kubernetes cluster. The operator detects them and records them in the status.
     Platform platform;
 
     bool scalesByRequests() const {
@@ -152,31 +151,33 @@ struct ScalableApp {
     // The JSON that the fields above were parsed from. Null if they were not parsed.
     std::shared_ptr<const base::Json> rawSpec;
 
-    // Set by plan::Releases while a migration or a canary holds the spec's release. The pointers are
-    // valid for that plan.
+    // The state while a migration or a canary delays the rollout of the spec's release.
+    // plan::Releases sets it, and the pointers are valid only during that planning pass.
     struct Hold {
         const ScalableApp* serving = nullptr;
         const ScalableApp* candidate = nullptr;
         const ScalableApp* bound = nullptr;
-        bool unrecorded = false;   // pods exist, but their settings are unknown
+        bool unrecorded = false;   // web pods exist, but no record of their release does
         bool staysAtZero = false;  // no web pod may start before the migration has ended
-        std::optional<RecreateStep> recreateStep;  // stays set after the hold has ended
-        bool awaitsStop = false;                   // nothing of the spec's release may run yet
+        // The current step of a Recreate rollout. It stays set while the new release starts.
+        std::optional<RecreateStep> recreateStep;
+        bool awaitsStop = false;  // the new release must wait until the old pods have stopped
     };
     Hold hold;
 
-    // These return the application with the serving release's programs, and with the spec's programs.
+    // serving() returns the application as its running release defines it, and candidate() as the
+    // spec does. They differ only while a rollout is delayed.
     const ScalableApp& serving() const { return hold.serving != nullptr ? *hold.serving : *this; }
     const ScalableApp& candidate() const {
         return hold.candidate != nullptr ? *hold.candidate : *this;
     }
-    // Returns the application with only the data tiers that its programs are bound to.
+    // Returns the application with only those data tiers that the running release connects to.
     const ScalableApp& bound() const { return hold.bound != nullptr ? *hold.bound : *this; }
 
     // The status as it was last written.
     AppStatus status;
 
-    // Sets `status` except for its conditions, and the defaults that depend on the status.
+    // Sets `status`, except for its conditions, and updates the defaults that depend on the status.
     void remember(const base::Json& written);
 };
 
@@ -185,13 +186,13 @@ enum class UnknownFields { Refuse, Ignore };
 // Parses a whole resource. An error has one line for each problem: "<path>: <what is wrong>: <remedy>".
 base::Result<ScalableApp> parseScalableApp(const base::Json& object,
                                            UnknownFields unknown = UnknownFields::Refuse);
-// Also adds each error to `problem`, with the path of its field.
+// Like the function above, but also adds each error to `problem`, with the path of its field.
 base::Result<ScalableApp> parseScalableApp(const base::Json& object, Problem& problem);
 
-// Declares the fields of the spec.
 void readSpec(Fields& spec, ScalableApp& out);
 
-// Returns the schema of the resource without its status, and reports fields that lack traits.
+// Returns the resource's schema without its status. Every field must declare the effect of changing
+// it, such as starting a release (traits.h). Fields that do not are added to `problem`.
 base::Json describeScalableApp(Problem& problem);
 
 }  // namespace api

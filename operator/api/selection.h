@@ -1,4 +1,5 @@
-// Selects fields of the spec by their traits (traits.h), and writes or copies their values.
+// Selects fields of the spec by their traits, and writes or copies their values. Traits (traits.h)
+// say what a change of a field causes, such as a restart.
 #pragma once
 
 #include <deque>
@@ -9,21 +10,21 @@
 
 namespace api {
 
-// Returns all fields of the spec in the order of their declarations, each before its members.
+// Returns all fields of the spec in the order of their declarations, each before its nested fields.
 const std::deque<Field>& declaredFields();
 
 // Returns null if the spec has no such field.
 const Field* declaredField(std::string_view path);
 
-// Reports each field whose traits are missing or cannot work.
+// Reports each field whose traits are missing or inconsistent with the field's declaration.
 void checkTraits(const std::deque<Field>& fields, Problem& problem);
 
-// Constructing a selection visits every field, so keep it in a static variable.
+// A subset of the spec's fields. Construction visits every field, so keep it in a static variable.
 class Selection {
   public:
     explicit Selection(const std::function<bool(const Field&)>& selects);
 
-    // Whether the field or one of its members is selected.
+    // Whether the field at `path`, or a field nested in it, is selected.
     bool reaches(const std::string& path) const { return reached_.contains(path); }
 
     // Returns the selected fields that differ from their defaults, in the form of a spec.

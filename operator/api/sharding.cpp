@@ -5,7 +5,7 @@
 namespace api {
 namespace {
 
-constexpr size_t kLongestTable = 127;  // a schema, a dot and a table
+constexpr size_t kLongestTable = 127;  // the longest name of the form "schema.table"
 
 void readTables(Fields& from, Sharding& out) {
     from.list(

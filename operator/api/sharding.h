@@ -18,7 +18,7 @@ enum class ShardStrategy { ConsistentHashing, Modulo };
 struct ShardedTable {
     std::string name;
     std::string key;
-    std::vector<std::string> uniqueWithinShard = {};  // names of indexes
+    std::vector<std::string> uniqueWithinShard = {};  // indexes that need only be unique per shard
     bool operator==(const ShardedTable&) const = default;
 };
 
@@ -32,7 +32,7 @@ struct ShardPlacement {
 struct Sharding {
     int64_t logicalShards = 0;
     int64_t clusters = 1;
-    std::optional<int64_t> replicas;  // for each further cluster; empty: as in `database`
+    std::optional<int64_t> replicas;  // standbys of each extra cluster; default as in `database`
     ShardStrategy strategy = ShardStrategy::ConsistentHashing;
     std::vector<ShardedTable> tables;
     std::vector<std::string> copiedTables;
@@ -43,7 +43,8 @@ struct Sharding {
 
 void readSharding(Fields& database, std::optional<Sharding>& out);
 
-// Declares the rules that depend on the data's place in the status, and so belong to the root.
+// Adds a CRD rule against removing `sharding` while shards hold data. It is on the resource's root,
+// because only a rule there can read the status.
 void protectShards(Fields& root);
 
 }  // namespace api

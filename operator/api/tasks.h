@@ -21,7 +21,7 @@ struct TaskSettings {
 
 struct MigrationGuard {
     int64_t maxBlockSeconds = 2;
-    std::string accept;  // an image for which the guards only report
+    std::string accept;  // an image whose migration the guard may report but never stops
     bool operator==(const MigrationGuard&) const = default;
 };
 
@@ -29,7 +29,7 @@ struct Migration {
     std::vector<std::string> command;
     int64_t timeoutSeconds = 600;
     TaskSettings settings = {};
-    bool forEachShard = true;  // `shards: Each`
+    bool forEachShard = true;  // `shards: Each`: the migration runs once for each shard
     std::optional<MigrationGuard> guard = {};
     std::vector<std::string> args = {};
     bool operator==(const Migration&) const = default;
@@ -38,7 +38,7 @@ struct Migration {
 struct Job {
     std::string name;
     std::string schedule;
-    std::string timeZone;  // empty: the time zone of the cluster's controllers
+    std::string timeZone;  // empty: kube-controller-manager's time zone, usually UTC
     std::vector<std::string> command;
     int64_t timeoutSeconds = 3600;
     int64_t retries = 0;
@@ -52,10 +52,11 @@ void checkSchedule(Fields& from, const std::string& schedule);
 
 void readMigration(Fields& spec, std::optional<Migration>& out);
 
-// Checks that `migration.guard` has a database that the operator runs, which `ownDatabase` states.
+// Refuses `migration.guard` unless the operator itself runs the database (`ownDatabase`).
 void checkGuard(Fields& spec, const std::optional<Migration>& migration, bool ownDatabase);
 
-// The limit for an application's and a job's name together, because a CronJob's name is limited to 52.
+// The most characters that an application's name and a job's name may have together. The CronJob is
+// named APP-job-JOB, and Kubernetes allows it 52 characters.
 inline constexpr size_t kLongestJobNames = 47;
 inline constexpr const char* kLongJobNames =
     "metadata.name and the name of a job must have at most 47 characters together: names of "

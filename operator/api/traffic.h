@@ -18,7 +18,7 @@ inline constexpr int64_t kDefaultZoneWeight = 100;
 
 struct Zone {
     std::string name;
-    int64_t weight = kDefaultZoneWeight;  // 0: drained
+    int64_t weight = kDefaultZoneWeight;  // the relative share of traffic; 0 drains the zone
     bool operator==(const Zone&) const = default;
 };
 
@@ -26,10 +26,10 @@ inline constexpr const char* kLongZoneNames =
     "metadata.name and the name of a zone must have at most 58 characters together: names of "
     "Services are derived from them";
 
-// Declares `zones`. The names of the application and of a zone must fit into a Service's name together.
+// Reads `zones`. Service names contain both `appName` and a zone's name, so their total is limited.
 void readZones(Fields& spec, const std::string& appName, std::vector<Zone>& out);
 
-// Returns the number of zones that are not drained.
+// Returns the number of zones with a weight above 0.
 int64_t activeZones(const std::vector<Zone>& zones);
 
 enum class Algorithm { RoundRobin, WeightedRoundRobin, LeastConnections, SourceIPHash };
@@ -40,16 +40,16 @@ struct LoadBalancer {
     std::optional<Algorithm> algorithm;  // empty: a plain Service, unless a feature needs HAProxy
     int64_t replicas = 2;
     Resources resources;  // for each HAProxy pod; unset values get defaults
-    Overrides overrides;  // for the HAProxy pods
+    Overrides overrides;
     Exposure exposure = Exposure::ClusterIP;
-    std::string host;                // the next three: only for Ingress and Gateway
+    std::string host;                // this and the next two are for Ingress and Gateway
     std::vector<std::string> hosts;  // may have wildcards, as in "*.shop.example"
     std::string tlsSecretName;
-    std::vector<NameValue> annotations;  // for the object that receives the requests
+    std::vector<NameValue> annotations;  // for the object that exposes the application
     std::vector<NameValue> serviceAnnotations;
-    bool nodePort = false;   // `service.type: NodePort`
-    std::string healthPath;  // answered by the outermost proxies; empty: none
-    int64_t drainSeconds = kDefaultProxyDrainSeconds;  // for HAProxy pods and edges
+    bool nodePort = false;   // true for `service.type: NodePort`
+    std::string healthPath;  // a health check path that the outermost proxies answer
+    int64_t drainSeconds = kDefaultProxyDrainSeconds;  // how long a stopping proxy serves
     bool externalTLS = false;
     bool outlierDetection = true;
     std::optional<int64_t> trustedProxies;
@@ -66,8 +66,8 @@ struct LoadBalancer {
         }
         return behindController() ? 1 : 0;
     }
-    // Returns how long a stopping HAProxy pod or edge keeps serving. A platform's load balancer
-    // takes up to 30 s to notice that a node no longer has one.
+    // Returns how long a stopping HAProxy or edge pod keeps serving. Behind a cloud load balancer
+    // this is at least 30 s, which that balancer may need to notice that a node has lost its pod.
     int64_t proxyDrainSeconds() const {
         return exposure == Exposure::LoadBalancer && drainSeconds < 30 ? 30 : drainSeconds;
     }
@@ -89,16 +89,16 @@ struct CircuitBreaker {
 };
 
 struct Bulkhead {
-    int64_t maxConcurrentRequests = 0;  // at one web pod, from all balancers together
-    int64_t maxPendingRequests = 100;   // waiting for a pod, at all balancers together
-    bool fair = false;                  // `order: Fair`
+    int64_t maxConcurrentRequests = 0;  // per web pod, summed over all load balancers
+    int64_t maxPendingRequests = 100;   // the limit on queued requests, over all load balancers
+    bool fair = false;                  // true for `order: Fair`
     std::optional<int64_t> maxWaitMilliseconds = {};
     bool operator==(const Bulkhead&) const = default;
 };
 
 struct Retry {
     int64_t attempts = 2;           // retries after the first attempt
-    int64_t baseMilliseconds = 50;  // doubles with each retry; 0: no delay
+    int64_t baseMilliseconds = 50;  // the first retry's delay, which then doubles; may be 0
     int64_t maxMilliseconds = 1000;
     int64_t budgetPercent = 20;
     bool operator==(const Retry&) const = default;
@@ -112,7 +112,7 @@ struct StaticResponse {
 };
 
 struct RateLimit {
-    std::string path;                  // a prefix
+    std::string path;                  // the limit applies to paths with this prefix
     std::vector<std::string> methods;  // empty: all
     int64_t requests = 0;
     int64_t perSeconds = 60;

@@ -1,5 +1,6 @@
-// The effects of a spec field, which its declaration states. A field without traits of its own
-// inherits those of its parent, unless the parent is a section.
+// Traits say what a change of a spec field causes, such as a new release or a restart. A field
+// without traits inherits those of its parent, unless the parent has `isSection` set. The code that
+// declares a field gives its traits in brackets:
 //
 //   from[kTested].texts("args", out.args, 64, 4096, "Arguments to `command`.");
 //   from[restarting(kCachePods)].integer("threads", out.threads, 1, 8, "I/O threads.");
@@ -11,19 +12,19 @@
 
 namespace api {
 
-// The role of a field in a release. From `Release` on, each value includes the ones before it.
+// How a change of a field is rolled out. The order matters, because code compares the values.
 enum class Effect {
     Inherited,
     Immediate,  // Takes effect at once, and a rollback leaves the field as it is.
-    Count,      // Like `Immediate`, but recorded so that a rollback can create the worker again.
-    Held,       // Not recorded, but reaches the pods only together with the next release.
-    Release,    // A change starts a release. The field is recorded, held and rolled back.
-    Program,    // `web.rollout: Recreate` also stops the old pods first.
-    Tested,     // A canary also tests the change.
+    Count,  // Like `Immediate`, but saved with the release, for a worker that a rollback adds back.
+    Held,   // Not saved with a release, but reaches the pods only with the next release.
+    Release,  // A change starts a release, is saved with it, and is undone by a rollback.
+    Program,  // Like `Release`, and `web.rollout: Recreate` stops the old pods first.
+    Tested,   // Like `Program`, and a canary tests the change.
 };
 
-// The servers that keep their pod template until one of its inputs changes, as bits. All other pods
-// follow every change of their template.
+// Bits for Traits::restarts. These servers get a new pod template only when a field with their bit
+// changes, so an operator upgrade does not restart them. Other pods get every new template.
 inline constexpr unsigned kDatabasePods = 1;
 inline constexpr unsigned kPoolerPods = 2;
 inline constexpr unsigned kCachePods = 4;
@@ -31,18 +32,19 @@ inline constexpr unsigned kQueuePods = 8;
 inline constexpr unsigned kBucketPods = 16;
 inline constexpr unsigned kLastPods = kBucketPods;
 
-// What the value of a field refers to. A `DataSecret` has keys to the application's data.
+// What the value of a field refers to. A `DataSecret` has credentials for the application's data.
 enum class Names { Nothing, Secret, DataSecret, Host, Account };
 
 struct Traits {
     Effect effect = Effect::Inherited;
     unsigned restarts = 0;
-    // Handwritten code adds the field to the canary's digest or to the template inputs, in a form
-    // that is stored in clusters. No new field may be frozen.
+    // Whether a hand-written list, such as firstDigestContent(), decides if a change of this field
+    // starts a canary or a restart. Existing installations have stored values computed from those
+    // lists, such as release ids, so the lists must not change. Never set this on a new field.
     bool frozen = false;
     // The remaining traits are not inherited.
-    bool isSection = false;      // Each member must declare its own traits.
-    bool alwaysWritten = false;  // Stored records have the field even with its default value.
+    bool isSection = false;      // Each nested field must declare its own traits.
+    bool alwaysWritten = false;  // The field is saved even if it has its default value.
     Names names = Names::Nothing;
 };
 
@@ -52,7 +54,7 @@ inline constexpr Traits kHeld{.effect = Effect::Held};
 inline constexpr Traits kRelease{.effect = Effect::Release};
 inline constexpr Traits kProgram{.effect = Effect::Program};
 inline constexpr Traits kTested{.effect = Effect::Tested};
-// For a new member of a frozen field: the parent's effects, but not frozen.
+// The traits for a new field inside a `frozen` one. It inherits the effect, but is not frozen.
 inline constexpr Traits kLikeParent{};
 
 constexpr Traits restarting(unsigned pods) {
@@ -73,7 +75,8 @@ struct Field {
     std::string path;  // Relative to the spec, such as "workers[].env[].name".
     Traits traits;
     base::Json byDefault;
-    // False below a list that is declared without its vector, whose items can only be read.
+    // False for a field of a list's items if Fields::list() was called without the `out` vector.
+    // Such a field can be parsed, but not written back to JSON.
     bool isWritable = true;
 };
 

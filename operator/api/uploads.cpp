@@ -23,7 +23,8 @@ void readOwnBucket(Fields& from, Uploads& out) {
     requirePattern(from, "path", out.path, "^/[a-z0-9][-a-z0-9]+[a-z0-9]$",
                    "must be '/' and a bucket name of 3 to 63 lower-case letters, digits or '-', "
                    "such as /uploads");
-    // The policy with these prefixes must fit into the 4 KiB that ext4 has for extended attributes.
+    // The prefixes go into the bucket's access policy, which is stored in an extended attribute. At
+    // most 16 prefixes of 64 characters keep the policy within ext4's limit of 4 KiB.
     from[frozen(restarting(kBucketPods))].texts(
         "publicPrefixes", out.publicPrefixes, 16, 64,
         "Folders, such as `media/`, whose files anyone may read. They cannot be listed.");
@@ -45,8 +46,8 @@ void readOwnBucket(Fields& from, Uploads& out) {
                   "Further settings of the bucket's pod.");
 }
 
-// Whether the rule caches paths of the bucket in particular. A broader rule such as `/*` is allowed,
-// because edges exempt the bucket from it.
+// Whether a CDN rule caches the bucket's `path` or something below it. A broader rule such as `/*`
+// does not count, because the nginx edges do not apply such a rule to the bucket.
 bool cachesBelow(const CdnPath& rule, const std::string& path) {
     return rule.isCached() && (rule.match == path || rule.match.starts_with(path + "/") ||
                                rule.match.starts_with(path + "*"));

@@ -1,4 +1,4 @@
-// `spec.bucket`: an S3 bucket for the application's files. The bucket of the backups is api::Bucket.
+// `spec.bucket`: an S3 bucket for the application's files. (api::Bucket is the one for backups.)
 #pragma once
 
 #include <optional>
@@ -13,11 +13,11 @@ struct ScalableApp;
 
 struct Uploads {
     std::string externalSecretName;  // empty: the operator runs the bucket
-    std::string path = "/uploads";  // on the application's host; without the '/', the bucket's name
+    std::string path = "/uploads";   // the URL path; without the '/', also the bucket's name
     Storage storage{.sizeGiB = 10};
     Resources resources;
     Overrides overrides;
-    std::vector<std::string> publicPrefixes;  // key prefixes, each ending with '/'
+    std::vector<std::string> publicPrefixes;  // folders that anyone may read, each ending in '/'
     bool publicEndpoint = false;
     bool operator==(const Uploads&) const = default;
 

@@ -1,4 +1,4 @@
-// The volumes of the application's own pods. One item of the spec has both a source and a mount path.
+// The volumes of the application's own pods. In the spec, each volume also has its mount path.
 #pragma once
 
 #include <optional>
@@ -10,7 +10,7 @@
 namespace api {
 
 struct VolumeMount {
-    std::string name;       // the volume's name
+    std::string name;
     std::string mountPath;  // empty: only other containers mount the volume
     std::string subPath;
     bool readOnly = false;
@@ -25,7 +25,7 @@ struct EmptyDir {
 
 // A volume with its mount. Exactly one of the four sources is set.
 struct Volume {
-    VolumeMount mount;  // into the application's own container
+    VolumeMount mount;  // the mount in the application's main container
     std::string configMap;
     std::string secret;
     std::string claim;
@@ -33,7 +33,8 @@ struct Volume {
     bool operator==(const Volume&) const = default;
 };
 
-// Declares an object `field` whose member `key` names another object of that `kind` in the namespace.
+// Declares a reference such as `secret: {name: x}`. `field` is the outer field, `key` is the inner
+// one, and `kind` is the kind of the referenced object.
 void readReference(Fields& from, const char* field, const char* key, const std::string& about,
                    const std::string& kind, std::string& out);
 void readVolumes(Fields& pod, std::vector<Volume>& out);

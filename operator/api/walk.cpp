@@ -1,4 +1,4 @@
-// The part of `Fields` that walks over a parsed value instead of reading JSON.
+// The methods of `Fields` that list, write or copy the fields of a parsed spec (see selection.h).
 #include <algorithm>
 
 #include "api/fields.h"

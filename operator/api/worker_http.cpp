@@ -7,7 +7,8 @@
 namespace api {
 namespace {
 
-// A Service's name has at most 63 characters, eight of which are "-worker-".
+// The maximum combined length of the application's and the worker's name: 63 for a Service, less
+// "-worker-".
 constexpr size_t kLongestWorkerServiceNames = 55;
 constexpr const char* kLongWorkerNames =
     "the names of the application and of a worker with `http` may have 55 characters together: "

@@ -55,7 +55,8 @@ void readCount(Fields& item, Worker& out) {
     if (!item.walks()) {
         out.scaling = out.defaultScaling();
     }
-    // Stored records have all of `scaling` or none of it, and the same holds for `health`.
+    // When the spec is serialized, `scaling` and `health` are each written in full, or omitted if
+    // they have only defaults. This matches the specs already saved for an application's releases.
     if (!item.writes() || out.scaling != out.defaultScaling()) {
         readScaling(item[kPodCount], out.scaling);
     }
@@ -127,7 +128,8 @@ void readRedis(Fields& worker, Worker& out) {
                 {"!has(self.redis) || !has(self.queue)"});
 }
 
-// Records whether the cache holds jobs. With a session store, that store holds them instead.
+// Records in `cache` whether Redis stores the workers' jobs. If there is a Redis for sessions, the
+// jobs are assumed to be there, and not in the Redis for the cache.
 void markJobsInCache(const std::vector<Worker>& workers, Cache& cache) {
     const bool isCache = cache.purpose == CachePurpose::Cache;
     bool& mayHoldJobs = isCache ? cache.mayHoldJobs : cache.sessionsMayHoldJobs;
@@ -137,8 +139,8 @@ void markJobsInCache(const std::vector<Worker>& workers, Cache& cache) {
     }
 }
 
-// A resource that was stored before this rule still has to reconcile, so the operator accepts the
-// policy and does not apply it.
+// Refuses an eviction policy that would drop jobs. The check is off when `refuseUnknown` is false,
+// so that an older, stored resource still reconciles. The operator then uses NoEviction instead.
 void refuseEvictedJobs(Fields& spec, const std::optional<Cache>& cache) {
     const bool evictsJobs =
         cache && cache->holdsJobs && cache->evictionPolicy.starts_with("AllKeys");

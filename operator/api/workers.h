@@ -38,12 +38,11 @@ struct WorkerHealth {
     bool operator==(const WorkerHealth&) const = default;
 };
 
-// Whether `path` is `prefix` or lies below it.
 inline bool isUnderPath(const std::string& path, const std::string& prefix) {
     return (path + "/").starts_with(prefix + "/");
 }
 
-// With neither a path nor a host, the worker has only a Service.
+// A worker's HTTP port. Without `path` and `host`, it gets a Service but no route for visitors.
 struct WorkerHttp {
     int64_t port = 0;
     std::string path;
@@ -60,20 +59,20 @@ struct Worker {
     std::vector<EnvVar> env;
     PodParts parts;
     std::string queue;                    // empty: the worker does not use the broker
-    std::vector<std::string> redisLists;  // lists whose lengths are the backlog, without `queue`
+    std::vector<std::string> redisLists;  // without `queue`, the Redis lists that hold the jobs
     Resources resources;
-    int64_t maxProcessingSeconds = 60;  // the time for one message, and so for a shutdown
+    int64_t maxProcessingSeconds = 60;  // the time limit for one message, and for a shutdown
     WorkerScaling scaling;
     std::optional<int64_t> replicas;
     bool singleton = false;
     WorkerHealth health;
     std::optional<WorkerHttp> http;
-    bool withoutBindings = false;  // also withholds `spec.env` and `spec.envFrom`
+    bool withoutBindings = false;  // withholds server passwords, `spec.env` and `spec.envFrom`
     Overrides overrides;
     bool operator==(const Worker&) const = default;
 
-    // Returns `scaling` as it is when the spec leaves it out. Job libraries keep retries and delayed
-    // jobs in sorted sets, and only a running worker moves them to the lists.
+    // Returns the default of `scaling`. A worker with Redis lists keeps one pod, because job
+    // libraries need a running worker to move retries and delayed jobs into those lists.
     WorkerScaling defaultScaling() const { return {.minReplicas = redisLists.empty() ? 0 : 1}; }
     // Returns the fixed number of pods, or nothing if the backlog or an external autoscaler decides.
     std::optional<int64_t> fixedReplicas() const {
@@ -87,17 +86,21 @@ struct Worker {
 
 void readWorker(Fields& item, Worker& out);
 
-// Declares `workers`, after the tiers that they refer to. Records in `cache` whether it holds jobs.
+// Parses `spec.workers` and declares its schema (fields.h). Call it after reading `queue` and
+// `cache`. It also records in `cache` whether workers keep their jobs in Redis.
 void readWorkers(Fields& spec, const std::optional<Queue>& queue, std::optional<Cache>& cache,
                  std::vector<Worker>& out);
 
-// Call this after the worker's other fields, which its rules read.
+// Parses a worker's `http`. Call it after reading the worker's other fields, which it validates
+// against.
 void readWorkerHttp(Fields& worker, Worker& out);
 
-// Refuses routes that collide or that no request can reach. Call this last.
+// Rejects workers' HTTP routes that collide or that no request can reach. Call it after reading the
+// whole spec.
 void checkWorkerRoutes(Fields& spec, const ScalableApp& app);
 
-// Limits the length of the workers' Service names. Only a rule at the root sees the application's name.
+// Limits the length of the workers' Service names, which include the application's name. Only a
+// validation rule at the root of the CRD's schema can read that name.
 void limitWorkerServiceNames(Fields& root);
 
 }  // namespace api

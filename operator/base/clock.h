@@ -1,4 +1,4 @@
-// An injectable clock, so that tests can control time, and time formatting. Thread-safe.
+// Time formatting, and a clock that tests can replace to control time. Thread-safe.
 #pragma once
 
 #include <chrono>
@@ -19,7 +19,6 @@ class Clock {
     virtual WallTime wall() const = 0;
 };
 
-// Returns the real system clock.
 const Clock& systemClock();
 
 // These format a time as metav1.Time ("2026-01-31T12:00:00Z") and as metav1.MicroTime

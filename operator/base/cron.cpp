@@ -14,7 +14,7 @@ namespace {
 using namespace std::chrono;
 using std::to_string;
 
-// The search limit. The longest gap in any schedule is that of 29 February around a year like 2100.
+// How far ahead to search. "29 February" has the longest gap: the 8 years from 2096 to 2104.
 constexpr auto kHorizon = days(9 * 366);
 
 constexpr std::array<const char*, 12> kMonths{"JAN", "FEB", "MAR", "APR", "MAY", "JUN",

@@ -12,7 +12,7 @@ std::optional<double> decimalNumber(std::string_view text) {
         text.find_first_not_of("0123456789.eE+-") != std::string_view::npos) {
         return std::nullopt;
     }
-    // The plugin keeps the locale "C", so the decimal separator is a point.
+    // The kubectl plugin always uses the "C" locale, so strtod's decimal separator is ".".
     const std::string terminated(text);
     char* end = nullptr;
     errno = 0;

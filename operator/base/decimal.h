@@ -1,4 +1,3 @@
-// Reads decimal numbers.
 #pragma once
 
 #include <charconv>
@@ -27,8 +26,8 @@ std::optional<Number> wholeNumber(std::string_view text) {
 }
 
 // Returns the value of a text such as "-1.5e3". Returns nothing for blanks, a leading plus, other
-// bases, infinity, NaN, and a number that a double cannot hold. Apple's library has no
-// std::from_chars for floating-point types before macOS 26.
+// bases, infinity, NaN, and a number that a double cannot hold. It stands in for std::from_chars,
+// which Apple's C++ library lacks for floating-point types before macOS 26.
 std::optional<double> decimalNumber(std::string_view text);
 
 }  // namespace base

@@ -18,8 +18,8 @@
 #include "base/ordered_map.h"
 #include "base/result.h"
 
-// The library instantiates its conversions for each length of string literal. This specialization
-// makes all literals share the conversion of std::string.
+// Converts string literals through std::string. Otherwise nlohmann::json would instantiate its
+// conversion code for each length of literal.
 template <std::size_t N>
 struct nlohmann::adl_serializer<char[N]> {  // NOLINT(*-avoid-c-arrays)
     template <class AnyJson>
@@ -57,7 +57,6 @@ Result<Json> parseCheckedJson(std::string text, const JsonOutline* outline = nul
 // Returns compact JSON text. Invalid UTF-8 bytes are replaced instead of causing an exception.
 std::string dumpJson(const Json& value);
 
-// Returns JSON text indented by two spaces.
 std::string dumpJsonPretty(const Json& value);
 
 // These look up a value by RFC 6901 pointer ("/spec/replicas"). They return nullptr or nullopt if

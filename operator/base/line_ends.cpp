@@ -5,8 +5,8 @@
 namespace base {
 namespace {
 
-// Returns an ASCII character in the encoding of `text`. As in YAML 1.2, section 5.2, the encoding
-// follows from the byte order mark, or from the zero bytes of the first character.
+// Encodes the character `ascii` in the encoding of `text`: UTF-8, UTF-16 or UTF-32. As in YAML 1.2,
+// section 5.2, the byte order mark or the zero bytes of the first character show the encoding.
 std::string encodedLike(std::string_view text, char ascii) {
     const auto isZero = [&](size_t index) { return index < text.size() && text[index] == '\0'; };
     if (isZero(0) || text.starts_with("\xfe\xff")) {

@@ -17,7 +17,7 @@
 
 namespace base {
 
-// g++ wrongly warns that the scoped enumerator LogFormat::Json shadows base::Json.
+// The warning is off here, because g++ wrongly reports that LogFormat::Json shadows base::Json.
 #pragma GCC diagnostic push
 #pragma GCC diagnostic ignored "-Wshadow"
 enum class LogFormat { Text, Json };

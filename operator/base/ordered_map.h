@@ -1,7 +1,7 @@
-// Stores the members of a JSON object in insertion order, as a vector of pairs. A linear search is
-// fastest for the few members that objects have.
+// Stores the fields of a JSON object in insertion order, as a vector of pairs. A linear search is
+// fastest for the few fields that objects have.
 //
-// Unlike in nlohmann::ordered_map, the keys are not const, so a growing object moves its members
+// Unlike in nlohmann::ordered_map, the keys are not const, so a growing object moves its entries
 // instead of copying their subtrees. Only at() throws (std::out_of_range).
 #pragma once
 
@@ -57,7 +57,7 @@ struct OrderedMap : std::vector<std::pair<Key, T>> {
         return found(*this, key)->second;
     }
 
-    // Inserts a member unless the key exists. Returns its position and whether it was inserted.
+    // Inserts an entry unless the key exists. Returns its position and whether it was inserted.
     template <std::convertible_to<std::string_view> K>
     std::pair<iterator, bool> emplace(K&& key, T value) {
         if (auto it = find(key); it != this->end()) {

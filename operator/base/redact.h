@@ -16,7 +16,8 @@ std::string withoutPasswords(std::string_view text);
 // Whether the name of a variable or an option suggests that its value is a secret.
 bool suggestsSecret(std::string_view name);
 
-// Like suggestsSecret, but for a word in a sentence, where `KeyError` and `passed` do not match.
+// Whether a word of free text suggests a secret. It is stricter than suggestsSecret(): words such
+// as `KeyError` and `passed` do not match.
 bool suggestsSecretInText(std::string_view word);
 
 }  // namespace base

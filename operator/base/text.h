@@ -1,4 +1,4 @@
-// Functions on text. The source includes Boost's algorithms, so that they are compiled once.
+// String helpers. They are not inline, so that Boost's string algorithms are compiled only once.
 #pragma once
 
 #include <functional>
@@ -30,7 +30,6 @@ std::vector<std::string> split(std::string_view text, std::string_view separator
 
 std::string join(const std::vector<std::string>& parts, std::string_view separator);
 
-// Joins the text that `textOf` returns for each item.
 template <class Range, class TextOf = std::identity>
 std::string join(const Range& items, std::string_view separator, TextOf textOf = {}) {
     std::vector<std::string> parts;

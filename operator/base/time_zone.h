@@ -19,7 +19,7 @@ class TimeZone {
         std::chrono::seconds offset{0};
     };
 
-    // The maximum distance of a rule from 1970, which keeps nanosecond arithmetic from overflowing.
+    // How far before or after 1970 a Rule may reach. The limit keeps nanoseconds from overflowing.
     static constexpr std::chrono::seconds kReach = std::chrono::hours(24 * 365 * 250);
 
     TimeZone() = default;  // UTC

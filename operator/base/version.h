@@ -5,7 +5,6 @@
 
 namespace base {
 
-// Returns a version such as "0.1.0".
 std::string version();
 
 }  // namespace base

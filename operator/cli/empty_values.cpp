@@ -8,8 +8,7 @@
 namespace cli {
 namespace {
 
-// Whether a command only displays information, so that the default cluster or namespace is
-// harmless.
+// Whether a command only displays information, so that a wrong cluster or namespace is harmless.
 bool onlyDisplays(const std::string& command) {
     static const std::set<std::string> kCommands{
         "advise",        "backup list",  "chaos list",     "completion", "env",
@@ -55,11 +54,11 @@ bool mayBeEmpty(const std::string& command, const std::string& argument) {
         {"shards", {"--key"}},
         {"queue peek", {"queue"}},
         {"region status", {"--peer-context", "--peer-namespace"}},
-        // For these, the default is the only candidate, or the command asks for a choice.
+        // If these are empty, the command uses the only candidate or asks the user to choose.
         {"chaos report", {"name", "--experiment", "--schedule"}},
         {"chaos suite", {"--burst-queue"}},
         {"export cdn", {"--provider"}},
-        // These commands print a first manifest, which the user reads and edits.
+        // These commands only print a draft manifest, which the user reviews before applying it.
         {"init", {"--secret"}},
         {"adopt", {"--name"}},
         // An empty host means that the copy is not exposed.
@@ -94,7 +93,7 @@ std::optional<std::string> emptyValueError(const std::vector<const CLI::App*>& t
     for (size_t i = 1; i < typed.size(); ++i) {
         path += (i == 1 ? "" : " ") + typed[i]->get_name();
     }
-    // CLI11 would read --force= as --force.
+    // Rejects `--force=`, which CLI11 would read as `--force`.
     for (const auto* option : typed.back()->get_options()) {
         if (option->get_items_expected_max() == 0 && !option->empty() &&
             std::ranges::count(words, option->get_name() + "=") > 0) {

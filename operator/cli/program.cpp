@@ -25,8 +25,8 @@ TypedCommands typedCommands(const CLI::App& app) {
     return out;
 }
 
-// Returns the usage advice of the innermost command with secret arguments, or null if there is
-// none.
+// Some commands take secrets as arguments, so their usage errors print advice instead of quoting an
+// argument. Returns the advice of the innermost such command in `typed`, or null if there is none.
 const std::string* secretArgumentAdvice(const TypedCommands& typed, const CommandLine& line) {
     const std::string* innermost = nullptr;
     for (const auto& command : typed) {
@@ -96,7 +96,7 @@ std::string unexpectedArgument(const TypedCommands& typed, const std::vector<std
                : "there are too many arguments: " + *advice;
 }
 
-// Masks the option values in an error message. CLI11 repeats the value that an option refuses.
+// Masks the option values in an error message, because CLI11's errors include the refused value.
 std::string withoutRefusedValues(std::string message, const TypedCommands& typed) {
     message += ' ';
     for (const auto* option : typed.back()->get_options()) {

@@ -1,4 +1,4 @@
-// Declares every command of the plugin. `line` has to outlive `app`. README.md says how to add one.
+// Declares every command of the plugin (README.md says how to add one). `line` must outlive `app`.
 #pragma once
 
 #include "cli/common/command_line.h"

@@ -26,7 +26,7 @@ std::string helpAsSentence(std::string text) {
 }
 
 std::string optionUsage(const CLI::Option& option) {
-    // CLI11 appends the descriptions of validators after a colon.
+    // CLI11 appends a colon and the validators' descriptions to the type name. They are cut off.
     auto value = option.get_type_name();
     value = value.substr(0, value.find(':'));
     if (option.get_positional()) {
@@ -55,8 +55,7 @@ std::string optionTable(const CLI::App& command) {
     return rows.empty() ? "" : "\n| argument | default | meaning |\n|---|---|---|\n" + rows;
 }
 
-// Returns the table of a command's examples. The examples of subcommands are left to their own
-// sections.
+// Returns the table of a command's examples, without those of its subcommands.
 std::string exampleTable(const CLI::App& command, const std::string& path) {
     std::string rows;
     for (const auto& example : cli::examples()) {

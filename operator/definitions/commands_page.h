@@ -1,5 +1,4 @@
-// Generates docs/commands.md: every command of the plugin, with the options and examples of its
-// --help.
+// Generates docs/commands.md: every command of the plugin, with its options and examples.
 #pragma once
 
 #include <string>

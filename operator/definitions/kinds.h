@@ -17,8 +17,8 @@ inline constexpr const char* kStatusSchema =
 struct Kind {
     std::string name;
     std::string file;      // the file name, both in operator/definitions and in crds/
-    base::Json described;  // the schema from operator/api, with every default
-    base::Json full;       // the CRD with every description and keyword
+    base::Json described;  // the schema as operator/api declares it, including all defaults
+    base::Json full;       // the complete CRD, which may be too large for `kubectl apply`
     base::Json shipped;    // the CRD as it is published in crds/
 };
 

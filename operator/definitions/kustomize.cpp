@@ -23,7 +23,7 @@ constexpr auto kReferredKinds = std::to_array<ReferredKind>({{"ConfigMap", ""},
                                                              {"ServiceAccount", ""},
                                                              {"StorageClass", "storage.k8s.io"}});
 
-// Returns the kind of the object that a field names, or an empty string if the field names none.
+// Returns the Kubernetes kind that a field refers to, judging by its name and description, or "".
 std::string referredKindOf(std::string_view name, std::string_view description) {
     if (name == "secretName" || name.ends_with("SecretName")) {
         return "Secret";
@@ -107,7 +107,8 @@ Json kustomizeFields(const SchemasByKind& schemas) {
     for (const auto& [kind, schema] : schemas) {
         collectFieldSpecs(schema.at("properties").at("spec"), kind, "spec", specs);
     }
-    // charts/render moves the images that the plain installation has in flags to these annotations.
+    // The operator gets these images as command-line flags, which Kustomize cannot rewrite. So the
+    // script charts/render, which generates the plain manifests, puts them in pod annotations.
     for (const std::string flag : {"probe-image", "patroni-image", "bucket-image"}) {
         specs.images.push_back(
             {{"group", "apps"},

@@ -1,6 +1,7 @@
-// Generates the Kustomize component in charts/kustomize from the descriptions of the fields. A
-// field is included if it is called `image`, if its description begins with the kind that it names
-// ("Secret with ...", "Name of the ConfigMap."), or if it is a list with a key.
+// Generates the component in charts/kustomize from the CRD schemas. It tells Kustomize which fields
+// are images, by which key to merge each list, and which fields refer to other objects. A reference
+// is recognized by a description that begins with a kind, such as "Secret with ..." or "Name of the
+// ConfigMap.".
 #pragma once
 
 #include <string>
@@ -13,8 +14,7 @@ namespace definitions {
 
 using SchemasByKind = std::vector<std::pair<std::string, base::Json>>;
 
-// Returns the file for Kustomize's `configurations`: the image fields and the references to other
-// objects.
+// Returns the file for Kustomize's `configurations`: the image fields and the object references.
 base::Json kustomizeFields(const SchemasByKind& schemas);
 
 // Returns the file for Kustomize's `openapi`: the merge keys of the lists.

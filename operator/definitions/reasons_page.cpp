@@ -46,7 +46,7 @@ RemediesByReason remediesInCode() {
         }
     };
     for (const auto& failure : plan::failures()) {
-        // Fixes for log lines are left out, because they make no sense without the line.
+        // Skip failures that are recognized by a log line: their fixes make no sense without it.
         if (failure.source != plan::Source::Log) {
             const std::string fix = plan::fixFor(failure.fix, "TIER");
             add(failure.reason, remedyAsMarkdown(fix.empty() ? failure.command : fix, "TIER"));
@@ -72,8 +72,8 @@ std::string remedyCell(const RemediesByReason& remedies, const std::string& reas
     return out;
 }
 
-// Returns a table of reasons. Each entry is either a meaning, or a list of a meaning and a remedy
-// that replaces the remedies from the code.
+// Returns a Markdown table of condition reasons. Each value in `entries` is a reason's meaning, or
+// a pair [meaning, remedy]. Such a remedy overrides the one in `remedies`.
 base::Result<std::string> reasonTable(const base::Json& entries, const RemediesByReason& remedies) {
     std::string narrow = "| reason | meaning |\n|---|---|\n";
     std::string wide = "| reason | meaning | what to do |\n|---|---|---|\n";

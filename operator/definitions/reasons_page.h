@@ -8,7 +8,8 @@
 
 namespace definitions {
 
-// Returns the page. Fails if `catalog` lacks a reason of plan::failures() or of a tier's remedies.
+// Returns the page. `catalog` is the text of reasons.yaml. Fails if it does not explain every
+// reason that appears in plan::failures() or in a tier's remedies.
 base::Result<std::string> reasonsPage(const std::string& catalog);
 
 }  // namespace definitions

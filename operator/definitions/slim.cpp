@@ -27,8 +27,9 @@ void dropDescriptions(Json& fields) {
     }
 }
 
-// Replaces the descriptions in a repeated structure with a reference to its first use. `firstPaths`
-// maps the JSON text of each structure to the path of that use.
+// Shortens a schema in which several fields have the same nested fields. Only the first keeps the
+// nested descriptions, and the others say "Same fields as `PATH`". `firstPaths` maps the JSON text
+// of each set of nested fields to that PATH.
 void referToFirstUse(Json& fields, const std::string& prefix,
                      std::map<std::string, std::string>& firstPaths) {
     constexpr size_t kShortestWorthAReference = 400;
@@ -94,8 +95,8 @@ void dropKeywordsWithoutEffect(Json& schema) {
     }
 }
 
-// Returns the end of the sentence at `begin`. A period before a lowercase letter only ends an
-// abbreviation.
+// Returns the end of the sentence that starts at `begin`. A period before a lowercase word is taken
+// for an abbreviation.
 size_t endOfSentence(const std::string& text, size_t begin) {
     size_t period = text.find(". ", begin);
     while (period != std::string::npos &&
@@ -105,8 +106,8 @@ size_t endOfSentence(const std::string& text, size_t begin) {
     return period == std::string::npos ? text.size() : period + 1;
 }
 
-// Returns whether a sentence must be kept: it gives a default, a reference, or a warning about
-// something that cannot be undone.
+// Whether a sentence stays when a field's description is shortened. It stays if it gives a default,
+// refers to another field, or warns about something that cannot be undone.
 bool isEssential(const std::string& sentence) {
     constexpr std::array kPhrases{"Default",           "Same fields as", "Cannot be changed",
                                   "cannot be changed", " deletes ",      " can lose "};
@@ -144,7 +145,7 @@ Json slimmed(Json definition) {
 }
 
 size_t appliedSizeOf(const Json& definition) {
-    // Go's JSON encoder writes each of these characters as an escape of six bytes.
+    // Go's JSON encoder writes <, > and & as six-byte escapes, so each adds five bytes.
     const std::string text = base::dumpJson(definition);
     const auto escaped =
         std::ranges::count_if(text, [](char c) { return c == '<' || c == '>' || c == '&'; });

@@ -1,8 +1,8 @@
-// Builds an HTTP response from the bytes that a transport receives. Size limits, timeouts and error
-// classification live here, so that all transports behave the same.
+// Builds an HTTP response from the bytes that a transport delivers through an AnswerSource. Size
+// limits, timeouts and error classification live here, so that all transports behave the same.
 //
-// Only one thread may read from a source. Reads block until the response ends, times out or is
-// stopped.
+// Only one thread may read from an AnswerSource. Reads block until the response ends, times out or
+// is stopped.
 #pragma once
 
 #include <chrono>
@@ -20,11 +20,11 @@ inline constexpr size_t kMaxBody = 256U << 20U;  // the size limit of a buffered
 
 struct ResponseHead {
     int status = 0;
-    bool gzip = false;  // whether the body's Content-Encoding is gzip
+    bool gzip = false;
     std::string retryAfter{};
     std::vector<std::string> warnings{};
 
-    // Stores the header if it matches one of the fields above. `name` is case-insensitive.
+    // Stores the header in the matching field above, if there is one. `name` is case-insensitive.
     void take(std::string_view name, std::string_view value);
 };
 
@@ -33,7 +33,7 @@ class AnswerSource {
     enum class Wake { Bytes, End, TimedOut, Stopped };
     virtual ~AnswerSource() = default;
 
-    // Waits for body bytes, which never arrive before the head, or for the end of the body.
+    // Waits for body bytes or for the end of the body. The status and headers always arrive first.
     // `enough` is the minimum number of bytes that the caller needs. A source may still return
     // fewer.
     virtual Wake next(std::string& bytes, std::chrono::steady_clock::time_point until,

@@ -34,18 +34,16 @@ class AuthenticatedTransport : public Transport {
                                              const std::stop_token& stop) = 0;
     virtual ApiResult<void> streamOnce(const HttpRequest& request, const Headers& headers,
                                        const LineHandler& onLine, const std::stop_token& stop) = 0;
-    // Closes idle connections, which still use the old client certificate. May be called at any
-    // time.
+    // Closes idle connections after the client certificate has changed. May be called at any time.
     virtual void dropIdleConnections() = 0;
 
     const ClusterConfig& config() const { return config_; }
     const std::shared_ptr<TlsSetup>& tls() const { return tls_; }
 
   private:
-    // The credentials that a request is sent with.
     struct Sender {
         std::string token;
-        int identity = 0;  // the client certificate's generation, from TlsSetup::identity()
+        int identity = 0;  // identifies the client certificate; rises with each new one
     };
 
     ApiResult<Sender> sender(const HttpRequest& request, const std::stop_token& stop);
@@ -53,8 +51,7 @@ class AuthenticatedTransport : public Transport {
     // Returns whether a retry after a 401 would use different credentials than `refused`.
     bool changedSince(const Sender& refused, const HttpRequest& request,
                       const std::stop_token& stop);
-    // Drops idle connections if the client certificate has changed. Returns the certificate's
-    // generation.
+    // Drops idle connections if the client certificate has changed. Returns TlsSetup::identity().
     int followIdentity();
     void followRotation();
     ApiError explain(ApiError error) const;
@@ -65,7 +62,7 @@ class AuthenticatedTransport : public Transport {
     const std::shared_ptr<TlsSetup> tls_;
     std::mutex mutex_;
     base::SteadyTime nextLook_;
-    int identity_ = 0;  // the generation of the certificate that idle connections use
+    int identity_ = 0;  // TlsSetup::identity() of the certificate that idle connections use
 };
 
 }  // namespace kube

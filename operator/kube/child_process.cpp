@@ -36,15 +36,14 @@ std::vector<char*> nullTerminated(std::vector<std::string>& texts) {
     return out;
 }
 
-// Sets up the child's signals, group and streams. It runs between fork and exec, so it must not
-// allocate.
+// Sets up the child's signals, group and streams. Must not allocate, as it runs after fork.
 void prepareChild(const ChildOptions& options, int pipe) {
 #ifdef __linux__
     if (options.endsWithThread) {
         prctl(PR_SET_PDEATHSIG, SIGTERM);
     }
 #endif
-    // A program would inherit the signals that this process blocks or ignores.
+    // Signals are reset, or the new program would inherit the blocked and ignored ones.
     sigset_t none;
     sigemptyset(&none);
     pthread_sigmask(SIG_SETMASK, &none, nullptr);
@@ -72,7 +71,8 @@ ChildProcess::ChildProcess(std::vector<std::string> command, const ChildOptions&
     }
 }
 
-// Returns an errno, or 0. It uses fork, because posix_spawn cannot implement `endsWithThread`.
+// Starts the child, and returns an errno or 0. It uses fork, because posix_spawn cannot implement
+// the option `endsWithThread`.
 int ChildProcess::start(std::vector<std::string> command, const ChildOptions& options) {
     const auto program = command[0].contains('/') ? command[0] : findProgram(command[0]);
     auto variables = options.variables;
@@ -85,7 +85,8 @@ int ChildProcess::start(std::vector<std::string> command, const ChildOptions& op
     const auto argv = nullTerminated(command);
     const auto envp = nullTerminated(assignments);
 
-    // On macOS a new pipe is inheritable for a moment, and another child would keep it open.
+    // Only one child starts at a time. On macOS a new pipe is inheritable for a moment, so a child
+    // that another thread starts could keep it open.
     static std::mutex starting;
     const std::lock_guard lock(starting);
     std::array captured{-1, -1};

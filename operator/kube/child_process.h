@@ -1,4 +1,4 @@
-// Runs another program: a credential plug-in, kubectl, or a driver that switches nodes.
+// Runs another program: a credential plug-in, kubectl, or a driver that stops and starts nodes.
 #pragma once
 
 #include <sys/types.h>
@@ -24,7 +24,7 @@ struct ChildOptions {
     bool ownGroup = false;
     // Whether the child gets SIGTERM when the thread that started it ends. Linux only.
     bool endsWithThread = false;
-    // Variables that the child gets in addition to originalEnvironment().
+    // Environment variables for the child, in addition to those that this process started with.
     std::map<std::string, std::string> variables = {};
 };
 

@@ -52,13 +52,14 @@ struct WatchOptions {
     std::string labelSelector{};
     std::string fieldSelector{};
     std::string resourceVersion{};
-    // uses WatchList, and implies resourceVersionMatch=NotOlderThan
+    // Whether the watch first sends all existing objects (WatchList). Implies
+    // resourceVersionMatch=NotOlderThan.
     bool sendInitialEvents = false;
     std::chrono::seconds timeout{290};
 };
 
 struct DeleteOptions {
-    std::string resourceVersion{};  // a precondition in addition to the UID
+    std::string resourceVersion{};  // if set, the object is deleted only at this version
     std::string propagationPolicy = "Background";
     std::optional<int64_t> gracePeriodSeconds{};
 };
@@ -75,9 +76,9 @@ struct RequestInfo {
     int httpStatus = 0;  // 0 without a response; 200 for any watch that delivered an event
     std::chrono::duration<double> duration{};
     std::chrono::duration<double> queued{};  // time spent waiting for a `maxInFlight` slot
-    size_t requestBytes = 0;                 // request body size
-    size_t responseBytes = 0;                // uncompressed response body size; 0 for watches
-    bool retry = false;                      // whether this is a retry after Retry-After
+    size_t requestBytes = 0;
+    size_t responseBytes = 0;  // uncompressed response body size; 0 for watches
+    bool retry = false;        // whether this is a retry after Retry-After
     bool mutating() const { return verb != "get" && verb != "list" && verb != "watch"; }
 };
 
@@ -113,7 +114,7 @@ class Client {
     // Conflicts::Refuse, a conflict returns a Conflict error and changes nothing.
     ApiResult<ObjectPtr> apply(const ResourceType& type, const base::Json& object,
                                std::stop_token stop, Conflicts conflicts = Conflicts::Take);
-    // Server-side apply of the status subresource; `object` carries identity and `status` only.
+    // Server-side apply of the status. `object` has only the fields that identify it, and `status`.
     ApiResult<ObjectPtr> applyStatus(const ResourceType& type, const base::Json& object,
                                      std::stop_token stop);
     ApiResult<ObjectPtr> patch(const ResourceType& type, const ObjectKey& key, PatchType patchType,

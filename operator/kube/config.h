@@ -28,7 +28,6 @@ struct ExecPlugin {
     std::string installHint{};
 };
 
-// The user that requests impersonate, if any.
 struct Impersonation {
     std::string user{};
     std::string uid{};
@@ -46,7 +45,8 @@ struct ClusterConfig {
     bool disableCompression = false;
     bool insecureSkipTlsVerify = false;
     std::string proxyUrl{};
-    bool ignoresProxyVariables = false;  // for a server inside the cluster
+    // If true, HTTPS_PROXY and similar variables are ignored, as for the in-cluster API server.
+    bool ignoresProxyVariables = false;
     Material clientCertificate{};
     Material clientKey{};
     Material token{};
@@ -59,8 +59,7 @@ struct ClusterConfig {
     std::string contextName{};
     TransportKind transport = TransportKind::Cpprest;
 
-    // Describes the server, the context and the kind of credential, but never the credential
-    // itself.
+    // Describes the server, the context and the kind of credential, without any secret.
     std::string str() const;
 };
 
@@ -71,8 +70,7 @@ struct ConfigOptions {
     std::string context{};  // --context. If empty, current-context is used.
 };
 
-// Loads the configuration. The variable KUBE_TRANSPORT selects `cpprestsdk` (the default) or
-// `beast`.
+// Loads the configuration. $KUBE_TRANSPORT selects `cpprestsdk` (the default) or `beast`.
 base::Result<ClusterConfig> loadConfig(const ConfigOptions& options);
 
 // Parses one kubeconfig text (YAML or JSON). Relative file names are resolved against `directory`.
@@ -80,8 +78,7 @@ base::Result<ClusterConfig> loadConfig(const ConfigOptions& options);
 base::Result<ClusterConfig> parseKubeconfig(const std::string& yaml, const std::string& directory,
                                             const std::string& context);
 
-// Loads the service account that is mounted into the pod at `directory`. Errors name what is
-// missing.
+// Loads the service account that is mounted at `directory`. Errors name what is missing.
 base::Result<ClusterConfig> inClusterConfig(
     const std::string& directory = "/var/run/secrets/kubernetes.io/serviceaccount");
 

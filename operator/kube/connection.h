@@ -34,8 +34,7 @@ class StopSignal {
     StopSignal(const StopSignal&) = delete;
     StopSignal& operator=(const StopSignal&) = delete;
 
-    // Returns a descriptor that becomes readable on a stop, or -1 if the process ran out of
-    // descriptors.
+    // Returns a descriptor that becomes readable on a stop, or -1 if none could be opened.
     int fd() const { return event_.ends[0]; }
     const std::stop_token& token() const { return stop_; }
 
@@ -48,7 +47,7 @@ class StopSignal {
         std::array<int, 2> ends{-1, -1};  // the read and write ends of a pipe
     };
 
-    Event event_;  // outlives the callback, which writes to it
+    Event event_;  // declared before `callback_`, so that the pipe outlives its writer
     std::stop_token stop_;
     std::stop_callback<std::function<void()>> callback_;
 };
@@ -78,10 +77,8 @@ class Connection {
     size_t write(const char* from, size_t size, const Limits& limits);
 
     State state() const { return state_; }
-    // Converts state() to an error. Good and Ended become Unreachable, as the caller expected more
-    // data.
+    // Converts state() to an error. Good and Ended become Unreachable, as more data was expected.
     ApiError failure() const;
-    // Returns the number of bytes sent since the connection was opened.
     uint64_t sent() const { return sent_; }
     // Returns whether the peer closed this idle connection or sent unexpected data on it.
     bool dead() const;

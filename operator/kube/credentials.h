@@ -42,8 +42,7 @@ class Credentials {
     // names the file or command and the remedy. `patience` limits the wait for an exec plug-in.
     base::Result<std::string> bearer(std::stop_token stop,
                                      std::chrono::milliseconds patience = std::chrono::minutes(1));
-    // Reports that the server rejected this token with a 401, so that it is reloaded for the next
-    // request.
+    // Reports that the server rejected this token with a 401, so that the next request reloads it.
     void refuse(const std::string& token);
     // Returns the client certificate and key for the next connection. Fails if a file is unreadable
     // or empty. An exec plug-in's pair is kept, even after a 401, until a new pair replaces it.
@@ -67,10 +66,10 @@ class Credentials {
     bool execRefused_ = false;
     base::WallTime execRenewAt_{};  // a valid credential is not renewed before this time
     std::string execFailure_;       // the last run's error, or empty if it succeeded
-    uint64_t execBegun_ = 0;        // the number of plug-in runs started
+    uint64_t execBegun_ = 0;
     uint64_t execEnded_ = 0;
     std::condition_variable_any execDone_;
-    std::jthread execRun_;  // runs without the mutex, so that new connections do not wait for it
+    std::jthread execRun_;  // runs the plug-in without holding the mutex, so others do not wait
 };
 
 // Returns the inline data of a Material, or the current contents of its file.

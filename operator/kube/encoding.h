@@ -1,4 +1,4 @@
-// Small text codecs and file reading that the kube layer shares.
+// Helpers for the Kubernetes client: base64, percent-encoding, Warning headers and file reading.
 #pragma once
 
 #include <optional>

@@ -28,7 +28,7 @@ enum class ErrorKind {
     Timeout,
     Cancelled,
     // Errors that the client detects itself.
-    NotLeader,  // a mutating request without a valid lease: it was not sent
+    NotLeader,  // a write was not sent, because this process is not the leader
     Malformed,  // the response is not a valid Kubernetes object
 };
 
@@ -52,7 +52,6 @@ struct ApiError {
     std::string str() const;
 };
 
-// Returns an ErrorKind::Malformed error with this message.
 ApiError malformed(std::string message);
 
 template <class T>

@@ -24,7 +24,7 @@ namespace kube {
 class Exchange final : public AnswerSource {
   public:
     enum class Push { Taken, Full, Refused };
-    static constexpr size_t kBuffer = 64U << 10U;  // bytes read ahead of the caller
+    static constexpr size_t kBuffer = 64U << 10U;  // the most bytes to read ahead of the caller
 
     // The HTTP library calls these functions.
     void setHead(ResponseHead head);
@@ -40,9 +40,9 @@ class Exchange final : public AnswerSource {
     const std::optional<ApiError>& error() const override { return error_; }
     // Returns true if no part of the response has arrived yet.
     bool silent();
-    // Rejects further bytes, and resumes the library if it is waiting for buffer space.
+    // Rejects further bytes, and resumes the HTTP library if it is waiting for buffer space.
     void close();
-    // Waits until the library calls finish(). Returns false if `patience` expires first.
+    // Waits until the HTTP library calls finish(). Returns false if `patience` expires first.
     bool awaitFinish(std::chrono::milliseconds patience);
 
   private:
@@ -50,12 +50,12 @@ class Exchange final : public AnswerSource {
     void wake(std::unique_lock<std::mutex>& lock);
 
     std::mutex mutex_;
-    // This is not a condition_variable_any, whose notify takes an extra lock that would delay the
-    // woken thread.
+    // A plain condition_variable, because condition_variable_any takes an extra lock in notify,
+    // which would delay the woken thread.
     std::condition_variable changed_;
     std::optional<ResponseHead> head_;
     std::string buffer_;
-    size_t enough_ = 1;  // bytes that the caller waits for
+    size_t enough_ = 1;  // the number of buffered bytes that next() waits for
     std::function<void()> resume_;
     std::optional<ApiError> error_;
     bool finished_ = false;

@@ -1,5 +1,4 @@
-// Decompresses a gzip response. Fails if the data is invalid or truncated, or expands beyond
-// `limit`.
+// Decompresses a gzip response. Fails if it is invalid or truncated, or expands beyond `limit`.
 #pragma once
 
 #include <string>

@@ -1,6 +1,6 @@
-// An immutable string whose equal values share one copy, such as the index key of all children of
-// an application. Comparing two Interned values compares only their addresses. It is as thread-safe
-// as a shared_ptr to a constant.
+// An immutable string whose equal values share one copy in memory. It suits values that many
+// objects repeat, such as an index key. Comparing two Interned values compares only their
+// addresses. It is as thread-safe as a shared_ptr to a constant.
 #pragma once
 
 #include <compare>

@@ -7,8 +7,7 @@ namespace kube {
 // the second write of a request does not wait for an ACK. Call it before or after connect().
 void keepAlive(int fd);
 
-// Returns true if an idle connection is unusable because the peer closed it or sent unexpected
-// data.
+// Whether an idle connection is unusable, because the peer closed it or sent unexpected data.
 bool isIdleConnectionDead(int fd);
 
 }  // namespace kube

@@ -187,8 +187,7 @@ void readExec(Reader& user, const KubeconfigOrigin& origin, ClusterConfig& out) 
         user.fail("exec.apiVersion", inQuotes(out.exec.apiVersion) +
                                          " is not supported: use client.authentication.k8s.io/v1");
     }
-    // A bare command is looked up in PATH. A relative path is resolved against the kubeconfig's
-    // directory.
+    // A relative path is resolved against the kubeconfig's directory. A bare name is left to PATH.
     if (out.exec.command.contains('/') && fs::path(out.exec.command).is_relative()) {
         out.exec.command =
             (fs::path(origin.directory) / out.exec.command).lexically_normal().string();

@@ -35,7 +35,7 @@ struct Meta {
     std::string uid;
     std::string resourceVersion;
     int64_t generation = 0;
-    bool deleting = false;  // deletionTimestamp is set
+    bool deleting = false;
     Labels labels;
     std::vector<OwnerReference> owners;
 };
@@ -50,7 +50,7 @@ class Object {
     static ApiResult<ObjectPtr> parse(std::string_view text, const std::string& apiVersion = "",
                                       const std::string& kind = "");
     static ObjectPtr fromJson(const base::Json& json);
-    // `text` is the text() of another object, so only its metadata is read.
+    // Rebuilds an Object from the text() of another one. Only the metadata is parsed again.
     static ObjectPtr fromText(std::string text);
 
     const Meta& meta() const { return meta_; }

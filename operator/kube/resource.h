@@ -28,8 +28,7 @@ struct ResourceType {
 
     bool operator==(const ResourceType&) const = default;
     std::string apiVersion() const { return group.empty() ? version : group + "/" + version; }
-    // Returns the path of the collection in one namespace, or in all namespaces if `namespace_` is
-    // empty.
+    // Returns the path of the collection. An empty `namespace_` means all namespaces.
     std::string collectionPath(const std::string& namespace_) const;
     std::string path(const ObjectKey& key) const;
 };

@@ -21,7 +21,6 @@ std::string userOf(const std::string& url);
 
 // Returns whether the scheme is socks5:// or socks5h://, which kubectl treats the same.
 bool isSocksProxy(const std::string& url);
-// Returns whether the URL names an HTTP, HTTPS or SOCKS 5 proxy.
 bool supportedProxy(const std::string& url);
 
 // Returns the proxy's URL, or "" for a direct connection. The kubeconfig's proxy-url wins.

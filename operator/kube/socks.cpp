@@ -117,8 +117,8 @@ class SocksHandshake {
         return withPort ? ApiResult<void>() : std::unexpected(withPort.error());
     }
 
-    // Sends `request` and reads exactly `expected` bytes, because later bytes come from the API
-    // server.
+    // Sends `request` and reads exactly `expected` bytes. It must not read more, because the bytes
+    // after the proxy's handshake belong to the API server's connection.
     ApiResult<std::string> exchange(std::string_view request, size_t expected) {
         while (!request.empty() && connection_.state() == Connection::State::Good) {
             request.remove_prefix(connection_.write(request.data(), request.size(), limits_));

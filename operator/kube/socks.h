@@ -8,8 +8,7 @@
 
 namespace kube {
 
-// Turns `connection`, which is open to the proxy, into a tunnel to the URL `server`. Blocks within
-// `limits`.
+// Turns `connection`, which is open to the proxy, into a tunnel to the URL `server`.
 ApiResult<void> openSocksTunnel(Connection& connection, const std::string& proxy,
                                 const std::string& server, const Limits& limits);
 

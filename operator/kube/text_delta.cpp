@@ -1,6 +1,6 @@
-// A delta is a list of edits. Each edit starts with a varint: the number of bytes to copy from the
-// base, times four, plus the Edit value. The edit then replaces the rest of the base's current
-// word.
+// A delta is a list of edits that turn a base text into another text. Each edit starts with the
+// varint 4 * N + kind, where kind is an `Edit`. The edit copies the next N bytes of the base text,
+// and then replaces the rest of the current word (a run of letters, digits, '.', ':' and '-').
 #include "kube/text_delta.h"
 
 #include <algorithm>
@@ -14,9 +14,9 @@ namespace kube {
 namespace {
 
 enum class Edit : uint8_t {
-    Literal,  // a length and that many bytes follow
-    Digits,   // half a byte follows for each hexadecimal digit of the base's word
-    Repeat,   // the number of an earlier edit follows, counted backwards
+    Literal,  // the new word follows, as a length and that many bytes
+    Digits,   // only hexadecimal digits differ; the new digits follow, two per byte
+    Repeat,   // reuses the word of an earlier edit; the distance back to that edit follows
     Rest,     // the texts diverge, and the rest of the text follows
 };
 constexpr size_t kEdits = 4;

@@ -1,13 +1,13 @@
-// Delta encoding for texts that come from one template: only the words that differ are kept.
+// Delta encoding for similar texts, such as the JSON of two pods of one Deployment. A delta holds
+// only the words that differ. The running time is linear in the size of the texts.
 //
-//   if (kube::shapeOf(pod) == kube::shapeOf(twin)) {
-//       std::string delta = kube::deltaOf(pod, twin);    // UIDs, times and addresses
-//       assert(kube::applyDelta(pod, delta) == twin);
+//   if (kube::shapeOf(podA) == kube::shapeOf(podB)) {
+//       std::string delta = kube::deltaOf(podA, podB);    // UIDs, times and addresses
+//       assert(kube::applyDelta(podA, delta) == podB);
 //   }
 //
-// A general compressor finds the same matches but needs three times the bytes, because it spells
-// out offsets, long runs and hexadecimal digits. The running time is linear in the size of the
-// texts.
+// A general-purpose compressor needs three times the bytes, because it encodes offsets, long
+// matches and hexadecimal digits less compactly.
 #pragma once
 
 #include <cstddef>
@@ -19,8 +19,7 @@ namespace kube {
 // Returns a hash of the text that ignores generated values, meaning words with a digit or a hyphen.
 size_t shapeOf(std::string_view text);
 
-// Returns the delta from `base` to `text`. It is always correct, and short if their shapeOf() is
-// equal.
+// Returns the delta from `base` to `text`. It is short if both have the same shapeOf().
 std::string deltaOf(std::string_view base, std::string_view text);
 
 // Restores the text. `delta` must come from deltaOf() with the same base.

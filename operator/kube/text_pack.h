@@ -4,9 +4,9 @@
 //   kube::PackedText small = pods.pack(text);  // a tenth of the size, after the first similar pod
 //   std::string again = small.text();
 //
-// Some texts become dictionaries, about one for each template that objects are made from. A pack
-// keeps its most recently used dictionaries. Any other dictionary lives as long as a text refers to
-// it. TextPack is not thread-safe. PackedText is immutable, so threads can share it.
+// The earlier texts that serve for this are called dictionaries. There is about one for each group
+// of similar objects, such as a Deployment's pods. A pack keeps the most recently used ones, and a
+// PackedText keeps its own alive. TextPack is not thread-safe. Threads can share a PackedText.
 #pragma once
 
 #include <cstdint>
@@ -20,11 +20,9 @@ namespace kube {
 class PackedText {
   public:
     PackedText() = default;
-    // Stores the text uncompressed.
     explicit PackedText(std::string text) : bytes_(std::move(text)) {}
 
     std::string text() const;
-    // Returns the stored size in bytes.
     size_t size() const { return bytes_.size(); }
 
   private:
@@ -51,8 +49,8 @@ class TextPack {
     void learn(std::string_view text);
 
     Dictionaries dictionaries_;  // most recently used first
-    // The sum of packed size divided by length for all poorly packed texts since the last new
-    // dictionary.
+    // Each text that compresses poorly adds its ratio of packed size to original size. When this
+    // sum reaches a threshold, the current text becomes a new dictionary and the sum is reset.
     double savedUp_ = 0;
 };
 

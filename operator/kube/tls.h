@@ -1,12 +1,12 @@
 // Configures TLS for connections to the API server, for any HTTP library. It trusts only the
 // cluster's CA (or the system's CAs if none is given), lets OpenSSL verify the server's name or
 // address, and sets the client certificate and SNI. Call configure() once per connection, before
-// the handshake.
+// the handshake. Thread-safe. Calls block to read small files.
 //
-// The CA and client certificate are reread for each connection, so rotation needs no restart. If
-// the files are half written, the last working versions are used. If there are none, the handshake
-// fails, because a server would treat a client without a certificate as anonymous and always return
-// 403. Thread-safe. Calls block to read small files.
+// The CA and client certificate are reread for each connection, so rotation needs no restart. If a
+// file is half written, its last working version is used. If the client certificate has never been
+// usable, the handshake fails. Connecting without it would make the client anonymous, and every
+// request would get a 403.
 #pragma once
 
 #include <memory>
@@ -23,8 +23,7 @@ class TlsSetup {
   public:
     TlsSetup(const ClusterConfig& config, std::shared_ptr<Credentials> credentials);
 
-    // Sets up `context`. A problem is not returned: it fails the handshake, and takeError() reports
-    // it.
+    // Sets up `context`. A problem makes the handshake fail, and takeError() then reports it.
     void configure(ssl_ctx_st* context);
     // Returns and clears the reason why the last handshake failed. Returns "" if none failed.
     std::string takeError();
@@ -34,7 +33,7 @@ class TlsSetup {
 
   private:
     class Impl;
-    // shared with each SSL_CTX, as connections may outlive this object
+    // Shared with each SSL_CTX, because connections may outlive this object.
     std::shared_ptr<Impl> impl_;
 };
 

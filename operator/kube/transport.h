@@ -39,7 +39,7 @@ struct HttpRequest {
     std::string method = "GET";
     std::string target{};  // path and query, already percent-encoded
     std::string contentType{};
-    std::string accept{};  // the Accept header; empty requests plain JSON
+    std::string accept{};  // the Accept header; if empty, plain JSON is requested
     std::string body{};
     bool acceptGzip = false;
     // For send(), the timeout of the whole request. For stream(), the idle timeout.

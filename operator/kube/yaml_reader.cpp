@@ -102,13 +102,12 @@ class YamlConverter {
   private:
     using Kind = YamlNode::Kind;
 
-    // The members of a map, with an index by key. Json's own lookup would be quadratic for many
-    // keys.
+    // The entries of a YAML map, with an index by key, since Json's own lookup is a linear search.
     struct Members {
         base::Json object = base::Json::object();
         std::map<std::string, size_t> places;
 
-        // Returns the member's value, and whether the member is new.
+        // Returns the value for `key`, and whether the key had to be added.
         std::pair<base::Json&, bool> slot(const std::string& key) {
             auto& members = object.get_ref<base::Json::object_t&>();
             const auto [place, isNew] = places.emplace(key, members.size());
@@ -125,7 +124,7 @@ class YamlConverter {
         }
     }
 
-    // Counts one step of the work, and returns whether the conversion may go on.
+    // Counts one value and its bytes against the size limits. Returns false once parsing must stop.
     bool spend(const YamlNode& node, size_t bytes, size_t depth) {
         constexpr size_t kMostBytes = size_t{16} << 20U;
         bytes_ += bytes;
@@ -245,7 +244,8 @@ class YamlConverter {
             return typed;
         }
         if (node.tag != standard + "str" && !lenient_) {
-            // The message omits the tag, which may be a password that begins with an exclamation mark.
+            // The message omits the YAML tag, which may really be an unquoted password that starts
+            // with "!".
             refuse(node,
                    "the tag is not supported: remove it, or quote a value that begins with !");
         }

@@ -24,8 +24,7 @@ struct YamlDocument {
     base::Json value;
     int line = 1;                      // the document's first line, counted from 1
     std::map<std::string, int> lines;  // line numbers by path, such as "spec.web.env[0].name"
-    // Warnings by line number, about valid but suspicious characters that look like spaces or
-    // quotes.
+    // Warnings by line number about unusual characters that look like spaces or quotes.
     std::map<int, std::string> doubts = {};
 
     // Returns the line of the field, or of the closest field above it that exists.

@@ -31,8 +31,7 @@ bool hasOddSpace(const std::string& text) {
 constexpr const char* kOddSpace =
     "a non-breaking space or the like, as copied from a web page: write a plain space";
 
-// Returns a message about an unusual space or a tab that may make the line invalid, or "" if it has
-// none.
+// Returns a message if the line has an unusual space or is indented with a tab, and otherwise "".
 std::string oddityIn(const std::string& text, int line) {
     size_t begin = 0;
     for (int i = 0; i < line && begin != std::string::npos; ++i) {
@@ -50,7 +49,7 @@ std::string oddityIn(const std::string& text, int line) {
     return !content.substr(0, first).contains('\t') ? "" : "a tab: YAML is indented by spaces only";
 }
 
-// The parser can report a line next to the faulty one, so its neighbors are searched too.
+// Explains a parse error. The reported line can be off by one, so its neighbors are checked too.
 std::string whyInvalid(const std::string& text, const YAML::Exception& error) {
     for (const int line : {error.mark.line, error.mark.line - 1, error.mark.line + 1}) {
         if (const auto found = line < 0 ? "" : oddityIn(text, line); !found.empty()) {
@@ -60,8 +59,7 @@ std::string whyInvalid(const std::string& text, const YAML::Exception& error) {
     return atYamlLine(error.mark.line + 1, "not valid YAML: " + error.msg);
 }
 
-// Returns the offset of the first invalid UTF-8 sequence, or npos for valid UTF-8, UTF-16 or
-// UTF-32.
+// Returns the offset of the first invalid UTF-8 sequence, or npos. UTF-16 and UTF-32 are accepted.
 size_t notUtf8(const std::string& text) {
     const bool isWide =
         text.contains('\0') || text.starts_with("\xff\xfe") || text.starts_with("\xfe\xff");
@@ -72,9 +70,9 @@ int lineOfOffset(std::string_view text, size_t offset) {
     return static_cast<int>(std::ranges::count(text.substr(0, offset), '\n')) + 1;
 }
 
-// Returns the offset at which the text has too many characters that can begin or end a token, or
-// npos. yaml-cpp stores all tokens between two brackets before it reports the first, so the limit on
-// values would come too late.
+// Returns the offset at which the text exceeds the limit on YAML punctuation, or npos. This bounds
+// memory use before parsing. yaml-cpp buffers all tokens between two brackets before it reports
+// any, so counting the parsed values would come too late.
 size_t excessPunctuation(std::string_view text) {
     constexpr size_t kMost = 100'000;
     std::array<bool, 256> counts{};
@@ -89,7 +87,7 @@ size_t excessPunctuation(std::string_view text) {
     return std::string_view::npos;
 }
 
-// yaml-cpp can only be stopped by an exception. parseYamlTree turns it into an error.
+// Thrown to abort parsing, the only way to stop yaml-cpp. parseYamlTree() turns it into an error.
 struct TreeRefusal : std::runtime_error {
     TreeRefusal(int line, const std::string& cause) : std::runtime_error(atYamlLine(line, cause)) {}
 };
@@ -140,8 +138,8 @@ class YamlEvents : public YAML::EventHandler {
     explicit YamlEvents(TreeBuilder& builder) : builder_(builder) {}
 
     void OnDocumentStart(const YAML::Mark& mark) override {
-        // yaml-cpp 0.7 never consumes a comma outside brackets, and would report empty documents
-        // forever.
+        // Two documents at the same position mean a comma outside brackets. yaml-cpp 0.7 never
+        // consumes that comma, and would report empty documents forever.
         if (mark.pos == documentStart_) {
             throw TreeRefusal(mark.line + 1, "not valid YAML: a comma outside of brackets");
         }
@@ -181,8 +179,7 @@ class YamlEvents : public YAML::EventHandler {
     void OnMapEnd() override { builder_.close(); }
 
   private:
-    // Limits the tag's length, because a %TAG directive can give every tag a prefix as long as the
-    // file.
+    // Limits the length of a YAML tag, because a %TAG directive can give every tag a huge prefix.
     static void checkTag(const YAML::Mark& mark, const std::string& tag) {
         if (tag.size() > 100) {
             throw TreeRefusal(
@@ -203,8 +200,8 @@ class YamlEvents : public YAML::EventHandler {
     int documents_ = 0;
 };
 
-// yaml-cpp refuses some JSON, such as escaped surrogate pairs.
-// RapidJSON chooses the names, and calls these methods without virtual dispatch.
+// Parses JSON with RapidJSON, because yaml-cpp refuses some JSON, such as escaped surrogate pairs.
+// RapidJSON dictates the names of the handler methods, and calls them without virtual dispatch.
 // NOLINTBEGIN(readability-identifier-naming, bugprone-derived-method-shadowing-base-method)
 class JsonEvents : public rapidjson::BaseReaderHandler<rapidjson::UTF8<>, JsonEvents> {
   public:

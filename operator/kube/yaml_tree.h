@@ -20,7 +20,7 @@ struct YamlNode {
     enum class Kind { Null, Scalar, Sequence, Map };
     Kind kind = Kind::Null;
     int line = 1;
-    std::string tag = {};  // a scalar's tag: "?" if plain, "!" if quoted or a block
+    std::string tag = {};  // a scalar's YAML tag: "?" if plain, "!" if quoted or a block
     std::string text = {};
     std::vector<size_t> children = {};  // node indices; a map alternates keys and values
 };
@@ -36,8 +36,7 @@ std::string atYamlLine(int line, const std::string& cause);
 
 base::Result<YamlTree> parseYamlTree(const std::string& written);
 
-// Returns a warning if a plain scalar has suspicious quotes or spaces, and otherwise an empty
-// string.
+// Returns a warning if an unquoted scalar has suspicious quotes or spaces, and otherwise "".
 std::string scalarWarning(const std::string& text, bool isKey);
 
 }  // namespace kube

@@ -1,1 +1,1 @@
-"""The bundle's Python code. `build` installs this folder as the package `scalableapp`."""
+"""The Python code that runs in the database's pods. `build` installs this folder as the package `scalableapp`."""

@@ -1,5 +1,6 @@
-"""Warns before a database runs out of transaction IDs, multixacts, and the values of small keys. It also publishes the findings of
-`holders` and `extension_versions`. Percentages come in steps, because each change of a tag causes a reconcile."""
+"""Warns before a database runs out of transaction IDs, multixacts or sequence values. Also reports outdated extensions, and what blocks
+VACUUM. The operator reads the warnings from a Patroni tag, and reconciles whenever the tag changes. Percentages are rounded to keep such
+changes rare."""
 import contextlib
 import os
 from collections.abc import Iterator
@@ -14,19 +15,20 @@ from .shards.guards import KEY_CHECK
 
 IDS_EVERY_SECONDS = 15
 DATABASES_EVERY_SECONDS = 600
-REFUSED_AGE = (1 << 31) - 3_000_000 - 4  # PostgreSQL's limit, less the three IDs that it skips when they wrap
+REFUSED_AGE = (1 << 31) - 3_000_000 - 4  # the transaction ID age at which PostgreSQL refuses writes, less 3 IDs that wraparound skips
 WARNING_AGE = 1_000_000_000
-# Autovacuum begins only at its freeze_max_age, which may be set above WARNING_AGE.
+# The warning starts at the age autovacuum_freeze_max_age + ROOM_TO_FREEZE, clamped between WARNING_AGE and LATEST_WARNING_AGE.
 ROOM_TO_FREEZE = 200_000_000
 LATEST_WARNING_AGE = 1_800_000_000
-REFUSED_MEMBER_FILES = 82_039  # the file limit of pg_multixact/members, whose offsets have 32 bits before PostgreSQL 19
+REFUSED_MEMBER_FILES = 82_039  # the most files that pg_multixact/members can hold; PostgreSQL 19 removed this 32-bit limit
 WARNING_PERCENT = 75
 PERCENT_STEP = 5
 
-# A database with the connection limit -2 is half dropped, and PostgreSQL ignores its age.
+# Finds the database with the oldest transaction or multixact ID. Like PostgreSQL, it ignores half-dropped databases (connection limit -2).
 OLDEST = ("SELECT {}, quote_ident(datname), current_setting(%s)::int FROM pg_database WHERE datconnlimit <> -2 "
           "ORDER BY 1 DESC, datistemplate, datname LIMIT 1")
-# Each sequence with the narrowest column that gets its values, also through a foreign key. A shard's key sequence is exhausted on purpose.
+# Lists the sequences that can run out, each with the narrowest column that stores its values, directly or through a foreign key. A shard
+# key's sequence is left out: in a shard it is set to its end on purpose, so that nextval cannot issue a key that belongs to another shard.
 SMALL_SEQUENCES = f"""
     WITH direct AS MATERIALIZED ({SEQUENCE_COLUMNS}), uses AS (
         TABLE direct UNION SELECT seqrelid, conrelid, conkey[array_position(confkey, attnum::int2)]
@@ -50,7 +52,8 @@ def percent_of(used: int, available: int) -> int:
 
 
 def advice(cursor: Any, database: str, of_multixacts: bool) -> str:
-    """Returns the remedy for old IDs. PostgreSQL does not show which transaction holds a multixact, so any long one is a suspect."""
+    """Returns advice on how to let VACUUM freeze old IDs. PostgreSQL does not show which transaction keeps an old multixact in use, so for
+    multixacts any transaction that has been open for over an hour is blamed."""
     for holder in holders.likeliest_first(cursor):
         if holder.age >= WARNING_AGE // 2 or (of_multixacts and holder.open_seconds > 3600):
             return f"{holder.remedy()}. Then run `VACUUM` in the database {database}"
@@ -76,8 +79,8 @@ def of_ids(data: str) -> Iterator[contract.Finding]:
 
 
 def sequences_in(cursor: Any, database: str) -> list[tuple[int, str]]:
-    """Returns how full the small sequences are. Reading one locks it, so each gets its own transaction, which can neither fill the lock
-    table nor deadlock with a migration."""
+    """Returns (percent used, warning) for each sequence that is running out. Reading a sequence locks it, so each is read in its own
+    transaction. Holding all those locks at once could fill PostgreSQL's lock table, or deadlock with a schema migration."""
     found = []
     cursor.execute("SET jit = off")
     for oid, name, column, ascends, least, most in sql.rows(cursor, SMALL_SEQUENCES):
@@ -97,7 +100,7 @@ class Watch:
         self._data = data
         self._holders = holders.Watch()
         self._ids: tuple[contract.Finding, ...] = ()
-        self._sequences: dict[str, list[tuple[int, str]]] = {}  # by database
+        self._sequences: dict[str, list[tuple[int, str]]] = {}  # the results of sequences_in(), by database name
         self._extensions: dict[str, list[str]] = {}
         self._next_ids = self._next_databases = 0.0
 
@@ -112,7 +115,8 @@ class Watch:
     def follow(self, is_primary: bool, now: float) -> None:
         if not is_primary:
             self._ids, self._sequences, self._extensions = (), {}, {}
-            self._next_ids, self._next_databases = now, now + IDS_EVERY_SECONDS  # a new primary first serves the waiting clients
+            # The scan of all databases is delayed after a promotion, so that the new primary first serves its waiting clients.
+            self._next_ids, self._next_databases = now, now + IDS_EVERY_SECONDS
             return
         if now >= self._next_ids:
             self._next_ids = now + IDS_EVERY_SECONDS
@@ -122,14 +126,14 @@ class Watch:
             self._read_databases()
 
     def _read_databases(self) -> None:
-        # A move or an import closes a database by its connection limit.
+        # Databases with the connection limit 0 are skipped, because a shard move or an import has closed them.
         with sql.superuser() as cursor:
             names = sql.rows(cursor, "SELECT datname FROM pg_database WHERE datallowconn AND NOT datistemplate AND "
                                      "datconnlimit NOT IN (0, -2) AND datname <> 'postgres'")
         sequences = {name: self._sequences.get(name, []) for name, in names}
         extensions = {name: self._extensions.get(name, []) for name, in names}
         for name, in names:
-            # If a migration holds a lock or the database is gone, the last findings stand.
+            # If a migration holds a lock or the database is gone, the previous results for that database are kept.
             with contextlib.suppress(psycopg2.OperationalError), sql.superuser(name) as cursor:
                 sequences[name] = sequences_in(cursor, name)
                 extensions[name] = extension_versions.outdated(cursor, name)

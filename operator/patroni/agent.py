@@ -1,5 +1,5 @@
-"""Checks that a member really works, on behalf of the operator, which runs no SQL. The results are Patroni tags, so they reach the operator
-with the answer that it polls anyway. Nothing that may block runs in Patroni's own loop, which renews the leader lock."""
+"""Checks that this PostgreSQL server really works, because the operator itself runs no SQL. The results are published as Patroni tags,
+which the operator polls anyway. Nothing that may block runs in Patroni's own loop, which renews the leader lock."""
 import dataclasses
 import logging
 import threading
@@ -11,10 +11,10 @@ from . import clients, contract, login_check, network, quiet_pods, standby, wait
 from .backup import catch_up
 from .patching import Method, add_route, after_start, patch
 
-CHECKING = "Checking"  # the operator does not report Ready before the first result
+CHECKING = "Checking"  # the login check's value until its first result; the operator does not report Ready meanwhile
 LOGIN_EVERY_SECONDS = 10
-LEADER_ROLES = ("primary", "standby_leader")  # a standby leader leads a region that follows another region
-# The least time between two clones. A clone that cannot keep up with the primary's WAL would otherwise repeat without a pause.
+LEADER_ROLES = ("primary", "standby_leader")  # "standby_leader" is the leader in a region that replicates from another region
+# The minimum time between two clones of the primary. A standby that cannot keep up with the WAL would otherwise clone continuously.
 CLONE_EVERY_SECONDS = 300
 NEW_CONNECTION_SECONDS = 3
 ASK_WHY_STILL_SECONDS = 3
@@ -52,9 +52,9 @@ class Agent:
         if server.state != "running":
             self.replay, self._lacks_stream = standby.Replay(), False
             if not server.pg_control_exists():
-                self.progress = standby.Progress()  # a new clone has to catch up too
+                self.progress = standby.Progress()  # the data is gone, so the next clone starts as not caught up
             return
-        timeline, position, _, _, replayed = server.timeline_wal_position()  # cached for this cycle
+        timeline, position, _, _, replayed = server.timeline_wal_position()  # Patroni caches this query for the cycle
         if timeline or server.role == "standby_leader":
             self.progress.promoted()
             self.replay, self._lacks_stream = standby.Replay(), False
@@ -66,7 +66,8 @@ class Agent:
         self._lacks_stream = runs and server.replication_state() != "streaming"
 
     def check_login(self, now: float) -> None:
-        """A problem is published when two checks in a row find it: a framework's reset drops its database for a moment."""
+        """Tests the application's database login. A failure is published only if it occurs twice in a row, because a web framework's reset
+        command drops the database for a moment."""
         if now < self._next_login:
             return
         result = login_check.check()
@@ -76,8 +77,8 @@ class Agent:
         self._next_login = now + (LOGIN_EVERY_SECONDS if result == login_check.WORKS else LOGIN_EVERY_SECONDS / 3)
 
     def try_archive(self, ha: Any, timeline: int, position: int) -> bool:
-        """Starts reading WAL from the archive. Returns False if there is no archive or the last attempt did not get past this position. A
-        region that follows archives nothing."""
+        """Starts reading this standby's missing WAL from the backup archive. Returns False if that was already tried at `position`, or if
+        there is no archive. A region that replicates from another one (its leader's role is not "primary") has no archive."""
         server, leader = ha.state_handler, ha.cluster.leader
         if position == self._catch_up_from or leader.data.get("role") != "primary" or \
                 not contract.member_settings(ha.patroni.config.dynamic_configuration).archive:
@@ -91,7 +92,7 @@ class Agent:
 
     def clone_if_wal_is_gone(self, ha: Any, now: float) -> None:
         if self._catch_up:
-            if not self._catch_up.is_alive():  # the catch-up has ended, but its effect takes a moment to show
+            if not self._catch_up.is_alive():  # the archive has been read; delay a clone until it is clear whether that has helped
                 self._catch_up, self._next_clone = None, now + standby.STALLED_SECONDS
             return
         server, cluster = ha.state_handler, ha.cluster
@@ -111,7 +112,8 @@ class Agent:
         server = ha.state_handler
         if server.state == "running" and server.role in LEADER_ROLES and not server.bootstrapping:
             self.check_login(now)
-            # A login also times out behind a lock, which is no reason for a failover.
+            # A login can also time out on a lock, which must not cause a failover. So the server counts as hung only if it also ignores a
+            # plain TCP connection.
             self.connections_hang = self._last_login == login_check.TIMED_OUT and not network.postgres_answers(
                 login_check.HOST, login_check.PORT, NEW_CONNECTION_SECONDS)
             return
@@ -157,13 +159,13 @@ def install(ha_class: Any, api_class: Any) -> Agent:
     def report(measure: Callable[[Any], Any], request: Any) -> None:
         try:
             status, body = 200, measure(request.query)
-        except Exception:  # the server is down, for which Patroni has exceptions of its own
+        except Exception:  # the server is down; Patroni reports that with several exception types of its own
             status, body = 503, {}
         request._write_json_response(status, body)
 
     after_start(ha_class, start)
     patch(ha_class, "run_cycle", run_cycle_and_observe)
-    add_route(api_class, "do_GET_health", readiness)  # the path of the readiness probe
+    add_route(api_class, "do_GET_health", readiness)
     add_route(api_class, "do_GET_waits", lambda request: report(waits.of_member, request))
     add_route(api_class, "do_GET_clients", lambda request: report(clients.of_member, request))
     return agent

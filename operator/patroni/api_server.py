@@ -32,8 +32,8 @@ def require_connection() -> None:
 
 
 def without_strict_checks(context: ssl.SSLContext) -> ssl.SSLContext:
-    """Turns off Python's strict mode, which demands extensions such as the authority key identifier, which the certificates of long-lived
-    clusters lack. Kubernetes' own clients accept those certificates. The chain and the name are still verified."""
+    """Turns off Python's strict X.509 checks. They require extensions, such as the authority key identifier, that the certificates of old
+    Kubernetes clusters lack. Kubernetes' own clients accept those certificates. The chain and the name are still verified."""
     context.verify_flags &= ~ssl.VERIFY_X509_STRICT
     return context
 

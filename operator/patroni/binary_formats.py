@@ -1,5 +1,5 @@
-"""The versions of PostgreSQL whose binary files the bundle can read. A new major version may move any field, so each reader of WAL or of
-pg_control asks this module first, and has a safe answer for a version that is not listed."""
+"""The PostgreSQL versions whose binary files this package can read. A new major version may move any field, so each reader of WAL or of
+pg_control checks this module first, and has a safe fallback for a version that is not listed."""
 import struct
 from typing import NamedTuple
 
@@ -13,7 +13,7 @@ class WalFormat(NamedTuple):
 # CheckPoint, xl_xact_commit, xl_restore_point and ControlFileData with what the readers assume, and run the backup tests on it.
 WAL_FORMATS = {0xD10D: WalFormat(14, 64), 0xD110: WalFormat(15, 64), 0xD113: WalFormat(16, 64), 0xD116: WalFormat(17, 64),
                0xD118: WalFormat(18, 64), 0xD122: WalFormat(19, 72)}
-MAJORS = frozenset(str(one.major) for one in WAL_FORMATS.values())  # as in the file PG_VERSION
+MAJORS = frozenset(str(one.major) for one in WAL_FORMATS.values())  # the supported versions, written as in the file PG_VERSION
 MAGIC = struct.Struct("=H")
 
 

@@ -1,5 +1,5 @@
-"""Deadlines for Patroni's waits on the backup repository and on other members. Writes may be stopped during each of them: the server
-is the primary, or the only standby that can acknowledge commits."""
+"""Timeouts for Patroni's waits on the backup repository and on other database pods. Such a wait can block all writes, because the waiting
+server may be the primary, or the only standby that can acknowledge commits."""
 import contextlib
 import logging
 import threading
@@ -10,11 +10,12 @@ import psutil
 
 from .patching import Method, patch
 
-ARCHIVER_SECONDS = 1  # the wait for the archiver after a clean shutdown; the member sends the rest after its next start
-REGION_ARCHIVER_SECONDS = 5  # longer, because a region that follows will archive nothing later
-POD_ARCHIVER_SECONDS = 30  # longest, because a terminating pod may never return
+ARCHIVER_SECONDS = 1  # how long a clean shutdown waits for the WAL archiver; the rest is archived after the next start
+REGION_ARCHIVER_SECONDS = 5  # the same wait when a region is demoted; longer, because a standby region archives nothing
+POD_ARCHIVER_SECONDS = 30  # the same wait when the pod terminates; longest, because the pod may never return
 POLL_SECONDS = 0.25
-# A source that is cut off is noticed after 20 s. A copy that makes progress may take any time.
+# Connection options for pg_rewind and pg_basebackup, which copy data from another database server (the source). The connection fails once
+# the source has been unreachable for 20 s (5 s idle, then 3 keepalives 5 s apart). A copy that makes progress has no time limit.
 TO_SOURCE = {"keepalives_idle": 5, "keepalives_interval": 5, "keepalives_count": 3, "tcp_user_timeout": 20000}
 CONNECT_SECONDS = 10
 
@@ -22,7 +23,8 @@ logger = logging.getLogger(__name__)
 
 
 def only_archives(server: Any, postmaster: Any) -> bool:
-    """Whether only archiving delays the shutdown. WAL senders must not be interrupted until their standbys have the last checkpoint."""
+    """Whether the archiver is all that PostgreSQL's shutdown still waits for, so that the shutdown may be cut short. This is false while a
+    WAL sender runs, because its standby may not have the shutdown checkpoint yet."""
     try:
         titles = [" ".join(child.cmdline()) for child in postmaster.children()]
     except psutil.Error:
@@ -32,7 +34,7 @@ def only_archives(server: Any, postmaster: Any) -> bool:
 
 @contextlib.contextmanager
 def archiver_limited(server: Any, seconds: float) -> Iterator[None]:
-    """Limits a shutdown's wait for the archiver, which retries for minutes. The remaining segments stay marked as ready."""
+    """Limits a shutdown's wait for the WAL archiver, which retries for minutes. Unarchived segments stay queued for the next start."""
     postmaster, done = server.is_running(), threading.Event()
 
     def watch() -> None:
@@ -68,13 +70,13 @@ def limit_shutdown(ha_class: Any, postgresql_class: Any, rewind_class: Any) -> N
     patch(ha_class, "shutdown", shutdown)
     patch(ha_class, "shutdown_fence", shutdown)
     patch(postgresql_class, "restart", restart)
-    # The other region streams the shutdown checkpoint, and never reads this archive.
+    # In a handover to the other region, Patroni need not archive the last WAL: that region streams it, and never reads this archive.
     patch(rewind_class, "archive_shutdown_checkpoint_wal", lambda *_: None)
 
 
 def limit_silence(rewind_class: Any, config_class: Any) -> None:
     def with_keepalives(format_dsn: Method, config: Any, values: dict[str, Any]) -> str:
-        """Adds timeouts for pg_rewind and pg_basebackup, the only callers for which Patroni blanks the password."""
+        """Adds timeouts to the connection strings of pg_rewind and pg_basebackup. Only for these does Patroni pass the password as None."""
         more = {**TO_SOURCE, "connect_timeout": CONNECT_SECONDS} if values.get("password", "") is None else {}
         return " ".join([format_dsn(config, values), *(f"{name}={value}" for name, value in more.items())])
 

@@ -14,7 +14,7 @@ RENEW_AFTER_SECONDS = 30 * 86400
 CLOCK_SKEW_SECONDS = 3600
 
 CA = os.path.join(paths.MOUNTS, "ca", "ca.crt")
-# Each file has a key and its certificate, so that both change in one step.
+# Each of these files holds both a private key and its certificate, so that the two are replaced atomically.
 OWN = os.path.join(paths.WORK, "own.pem")
 FOR_CLIENTS = os.path.join(paths.WORK, "server.pem")
 FROM_SIDECAR = os.path.join(paths.WORK, "signed.pem")
@@ -23,7 +23,8 @@ logger = logging.getLogger(__name__)
 
 
 def issue(names: list[str], now: float, mount: str = "ca", is_client: bool = True) -> str:
-    """Signs a certificate. A client certificate gives access to pgBackRest's servers, and so to the data and the backups on a PVC."""
+    """Returns a new key and certificate as PEM. With `is_client`, the certificate can also log in to pgBackRest's servers, which give
+    access to the data and the backups."""
     authority = os.path.join(paths.MOUNTS, mount, "ca")
     result = subprocess.run(
         [os.path.join(paths.BIN, "openssl"), "req", "-config", os.devnull, "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256",
@@ -68,7 +69,7 @@ class Signer:
 
     def current(self, now: float) -> str:
         authority = paths.secret("ca", "ca.crt")
-        # A certificate that was signed before the clock was set back is not valid yet.
+        # The certificate is also renewed if the clock was set back, because it would not be valid yet.
         is_current = -CLOCK_SKEW_SECONDS / 2 < now - self._issued_at < RENEW_AFTER_SECONDS
         if not self._pem or authority != self._issued_by or not is_current:
             self._pem, self._issued_at, self._issued_by = issue(self._names, now, is_client=self._is_client), now, authority

@@ -1,10 +1,10 @@
-"""Reports the damaged pages that this member's server has met, in a query or in a standby's clone."""
+"""Reports the page checksum failures that this PostgreSQL server has found, in a query or while sending a base backup to a standby."""
 import time
 
 from . import contract, sql
 
 EVERY_SECONDS = 15
-TIME_STEP_SECONDS = 60  # a tag is an annotation, and a query that fails may be repeated all the time
+TIME_STEP_SECONDS = 60  # the least time between updates of the report, because each one rewrites a pod annotation
 LAST_FAILURE = ("SELECT coalesce(datname, ''), extract(epoch FROM checksum_last_failure)::float8 FROM pg_stat_database "
                 "WHERE checksum_failures > 0 ORDER BY 2 DESC LIMIT 1")
 

@@ -1,9 +1,9 @@
-"""`GET /clients` of members and poolers: the connections from each address. The operator works out how many web pods fit."""
+"""`GET /clients` of database and pooler pods: the connection count per address. The operator uses it to compute how many web pods fit."""
 import collections
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
-MOST_ADDRESSES = 500  # the operator reads at most 64 KiB, and needs only the highest counts
+MOST_ADDRESSES = 500  # the operator reads at most 64 KiB of the response, and needs only the addresses with the most connections
 SESSIONS = "SELECT pg_catalog.host(client_addr) FROM pg_catalog.pg_stat_activity WHERE backend_type = 'client backend'"
 
 

@@ -1,6 +1,7 @@
-"""Keeps an image whose C library or ICU sorts text differently, or another CPU architecture, from silently corrupting indexes. A file in
-the data directory records with what the indexes were built. Clones and backups get it with the data, and standbys follow the primary's
-tag."""
+"""Prevents silent index corruption when a new image's C library or ICU, or another CPU architecture, sorts text differently.
+
+The file collation.json in the data directory (the "record") lists the libraries and the architecture that built the indexes. Clones and
+backups include the file, and standbys copy its content from the primary's Patroni tags."""
 import contextlib
 import functools
 import glob
@@ -22,7 +23,8 @@ from .patching import Method, patch
 RECORD = "collation.json"
 CHECK_EVERY_SECONDS = 300
 RETRY_SECONDS = 20
-# What a collation depends on. C.UTF-8 of the C library sorts by code point only from glibc 2.35 on.
+# What a collation's sort order can depend on: the C library or ICU. The C library's locale C.UTF-8 is tracked separately, because from
+# glibc 2.35 on it always sorts by code point.
 LIBC, C_UTF8, ICU = "libc", "C.UTF-8", "icu"
 DEPENDS_ON = f"""
     SELECT CASE WHEN provider = 'i' THEN '{ICU}' WHEN provider = 'b' OR name IN ('C', 'POSIX') THEN NULL
@@ -36,12 +38,12 @@ INDEXES = f"""
     JOIN pg_namespace n ON n.oid = relnamespace JOIN pg_collation l ON l.oid = ANY(indcollation), LATERAL ({DEPENDS_ON}) AS e (dependency)
     WHERE relkind = 'i' AND c.oid >= 16384 AND relpersistence <> 't' AND dependency IS NOT NULL ORDER BY 1, 2"""
 
-# C's char is signed on amd64 and unsigned on arm64. That changes the order of trigrams in a GiST index, until PostgreSQL 18 stores the
-# sign with the data. In every version it changes the hash of the type "char", and the order of pg_bigm's keys.
+# An index can also depend on the CPU, because C's char is signed on amd64 and unsigned on arm64. TRIGRAMS stands for GiST trigram indexes,
+# which are affected only before PostgreSQL 18. CHAR_SIGN stands for pg_bigm's indexes and for indexes that hash the type "char".
 ARCHITECTURE = "architecture"
 TRIGRAMS, CHAR_SIGN = "trigrams", "char"
 BY_ARCHITECTURE = frozenset((TRIGRAMS, CHAR_SIGN))
-MIXED = "mixed"  # the architecture while a rebuild is under way
+MIXED = "mixed"  # the recorded architecture while indexes are being rebuilt for another one
 KUBERNETES_NAMES = {"x86_64": "amd64", "aarch64": "arm64"}
 INDEXES_BY_ARCHITECTURE = f"""
     SELECT DISTINCT nspname, relname, CASE opcname WHEN 'gist_trgm_ops' THEN '{TRIGRAMS}' ELSE '{CHAR_SIGN}' END
@@ -53,7 +55,8 @@ INDEXES_BY_ARCHITECTURE = f"""
             SELECT FROM pg_attribute WHERE attrelid = indrelid AND attnum = ANY(indkey) AND atttypid = '"char"[]'::regtype))
     ORDER BY 1, 2"""
 
-# The keys "libc" and "icu" have versions (empty if unknown), "uses" what the data depends on. "architecture" is absent before 0.8.
+# The content of collation.json. "libc" and "icu" hold library versions (empty if unknown), and "uses" lists what the indexes depend on.
+# "architecture" is missing in files from before release 0.8.
 Record = dict[str, Any]
 
 logger = logging.getLogger(__name__)
@@ -61,7 +64,8 @@ logger = logging.getLogger(__name__)
 
 @functools.cache
 def of_image() -> Record:
-    """Returns the image's library versions. It asks the image's programs, because the bundle has its own C library."""
+    """Returns the image's library versions and CPU architecture. The versions come from `getconf` and the `postgres` binary, because this
+    Python process runs on its own C library, not the image's."""
     libc = "musl" if glob.glob("/lib/ld-musl-*") else ""
     with contextlib.suppress(FileNotFoundError):
         libc = subprocess.run(["getconf", "GNU_LIBC_VERSION"], capture_output=True, text=True, check=False).stdout.strip() or libc
@@ -76,7 +80,7 @@ def sorts_by_code_point(libc: str) -> bool:
 
 
 def changed(before: Record, now: Record) -> set[str]:
-    """Returns which of LIBC, C_UTF8, ICU and BY_ARCHITECTURE may sort differently now."""
+    """Returns the index dependencies, such as LIBC or TRIGRAMS, whose sort order may differ between `before` and `now`."""
     found = {name for name in (LIBC, ICU) if before.get(name) and now[name] and before[name] != now[name]}
     if LIBC in found and not (sorts_by_code_point(before[LIBC]) and sorts_by_code_point(now[LIBC])):
         found.add(C_UTF8)
@@ -90,7 +94,7 @@ def at_risk(record: Record) -> set[str]:
 
 
 def read(data: str) -> Record:
-    """Returns the data directory's record. It is empty for data of a release before 0.3."""
+    """Returns the content of collation.json, or {} for data from before release 0.3."""
     try:
         with open(os.path.join(data, RECORD), encoding="utf-8") as file:
             return dict(json.load(file))
@@ -126,12 +130,13 @@ def refusal(data: str) -> str | None:
 
 
 def guard(postgresql_class: Any, data: str) -> None:
-    """Checks the record at each start of the server, because a clone or a restore brings the record only later."""
+    """Patches Patroni so that PostgreSQL does not start if this image or CPU may sort the existing indexes differently. The check runs at
+    each start, because the data may only arrive later, from a clone or a restore."""
     def checked_start(start: Method, *arguments: Any, **options: Any) -> Any:
         if message := refusal(data):
             logger.critical("%s", message)
             paths.report_at_exit(message)
-            os._exit(1)  # Patroni calls this in a thread, and would only try again
+            os._exit(1)  # after a mere exception, Patroni would only retry the start
         return start(*arguments, **options)
 
     patch(postgresql_class, "start", checked_start)
@@ -142,19 +147,20 @@ def databases(cursor: Any) -> list[str]:
 
 
 def indexes(cursor: Any) -> list[Any]:
-    """Returns the schema, name and dependency of each index."""
+    """Returns (schema, name, dependency) for each index that depends on a library (such as ICU) or on the CPU (such as CHAR_SIGN)."""
     return [*sql.rows(cursor, INDEXES), *sql.rows(cursor, INDEXES_BY_ARCHITECTURE)]
 
 
 def dependencies(cursor: Any) -> set[str]:
-    """Returns what the indexes depend on, including the default collation, which the next index will use."""
+    """Returns the dependencies of all indexes, such as {LIBC, ICU}. The default collation counts too, as a future index may use it."""
     default = sql.rows(cursor, f"SELECT e.* FROM pg_collation l, LATERAL ({DEPENDS_ON}) AS e WHERE collprovider = 'd'")
     found = {row[-1] for row in (*default, *indexes(cursor)) if row[-1]}
     return found - {TRIGRAMS} if cursor.connection.server_version >= 180000 else found
 
 
 def rebuild_indexes(cursor: Any, risks: set[str], report: Callable[[str], None]) -> None:
-    """Rebuilds the indexes at risk in one database. PostgreSQL evaluates an index's expressions as the table's owner."""
+    """Rebuilds one database's indexes that depend on one of `risks`, such as {ICU}. REINDEX is safe for a superuser's `cursor`, because
+    PostgreSQL runs index expressions as the table's owner."""
     for schema, name in dict.fromkeys((schema, name) for schema, name, dependency in indexes(cursor) if dependency in risks):
         report(f"rebuilding the index {schema}.{name}")
         sql.run(cursor, "REINDEX INDEX {}.{}", schema, name)
@@ -168,8 +174,9 @@ def rebuild_indexes(cursor: Any, risks: set[str], report: Callable[[str], None])
 
 
 class Keeper:
-    """The member's duty that rebuilds indexes at risk. A primary runs with such indexes only if the spec asks for their rebuild, or if they
-    were created after it started as a standby."""
+    """Rebuilds the indexes whose sort order may have changed. Normally guard() keeps a server with such indexes from starting. A primary
+    can still have them in two cases: `database.collationChange: Reindex` turns guard() off, or the server started as a standby and received
+    the indexes afterwards."""
 
     def __init__(self, data: str) -> None:
         self._data = data
@@ -198,10 +205,11 @@ class Keeper:
             with sql.superuser(name) as cursor:
                 uses |= dependencies(cursor)
         record = read(self._data)
-        # The record's own list may be older than an index: by minutes after a failover, and by days in a backup or another region.
+        # A change of CPU is a risk only if an index depends on the CPU. This is judged by `uses`, just read from the databases, because
+        # record["uses"] can miss new indexes: it may be minutes old after a failover, or days old after a restore.
         risks = changed(record, of_image()) - (BY_ARCHITECTURE - uses)
         if risks & BY_ARCHITECTURE:
-            # From the first write on, the old architecture cannot use these indexes either.
+            # MIXED is recorded first, because once the rebuild has begun, neither architecture can use all of the indexes.
             write(self._data, {**record, ARCHITECTURE: MIXED, "uses": sorted({*record.get("uses", ()), *uses})})
         if (risks & BY_ARCHITECTURE or at_risk(record)) and not self._rebuild(names, risks):
             return

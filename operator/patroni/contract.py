@@ -1,8 +1,8 @@
-"""What the operator and the bundle tell each other: settings go to the bundle, and tags come back. tests/contract has examples of both.
+"""The messages between the operator and the bundle, which is the Python code in the database's pods. The operator sends settings, and the
+pods report their state in Patroni tags. tests/contract has examples of both.
 
-Pods keep their bundle when the operator is upgraded or rolled back, so each side meets older and newer versions of the other. Never
-rename a key or change its meaning, and give a new setting a default. A field's key is its name in camelCase. A field that is None is
-not sent."""
+Pods keep their bundle when the operator is upgraded or rolled back, so each side meets older and newer versions of the other. Never rename
+a JSON key or change its meaning, and give a new setting a default. A field's key is its name in camelCase. None is not sent."""
 import dataclasses
 import functools
 import json
@@ -14,30 +14,30 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any, NoReturn, TypeVar
 
-# The protocol version. It rises when the other side has to know about a new capability.
+# The version of these messages. Raise it when the operator or the pods' Python code gains a feature that the other side has to know about.
 PROTOCOL = 1
-STOPPING_HEADER = "Scalableapp-Stopping"  # in the requests of the preStop hook
+STOPPING_HEADER = "Scalableapp-Stopping"  # the HTTP header that marks a request from the preStop hook
 
 Block = TypeVar("Block")
 
 logger = logging.getLogger(__name__)
 
 
-# Settings of a repository of backups.
+# The settings of a backup repository.
 
 @dataclass(frozen=True)
 class Bucket:
     bucket: str
     path: str
     endpoint: str = ""  # empty for the provider's default
-    secret_name: str = ""  # if empty, the pod's own identity is used
+    secret_name: str = ""  # the Secret with the credentials; if empty, the pod's workload identity is used
     region: str = ""  # only for S3
     account: str = ""  # only for Azure
 
 
 @dataclass(frozen=True, kw_only=True)
 class Location:
-    """One bucket, or the host of a backup pod that has the repository on its volume."""
+    """Where a backup repository is: in an S3, GCS or Azure bucket, or on the volume of the backup pod at `host`."""
     s3: Bucket | None = None
     gcs: Bucket | None = None
     azure: Bucket | None = None
@@ -53,19 +53,19 @@ class Repository(Location):
 @dataclass(frozen=True, kw_only=True)
 class RestoreSource(Location):
     ca_secret_name: str = ""
-    folder: str = ""  # the subfolder of a further cluster of shards, below the bucket's path
-    own_uid: str = ""  # the UID of the restoring application, whose own folder is never the source
+    folder: str = ""  # the subfolder with a shard cluster's backups; empty for cluster 0, which uses the top folder
+    own_uid: str = ""  # the restoring application's UID; the search for the source's backups skips this UID's folder
 
 
 @dataclass(frozen=True)
 class Restore:
     source: RestoreSource
-    target_time: str  # empty for the end of the archive
-    for_: str  # the namespace and the name of the application that restores
+    target_time: str  # the point in time to restore; empty for the end of the archive
+    for_: str  # the namespace and the name of the application into which the backup is restored
     allow_damaged: bool = False
 
 
-# Settings of a member's duties.
+# Settings for the background tasks of a database pod.
 
 @dataclass(frozen=True)
 class DeclaredDatabase:
@@ -82,7 +82,7 @@ class DeclaredRole:
 @dataclass(frozen=True)
 class Objects:
     id: str
-    owner: str  # the comment that marks a role whose password this application has set
+    owner: str  # the SQL comment that is put on a role once this application has set its password
     extensions: tuple[str, ...]
     preloaded: tuple[str, ...]
     databases: tuple[DeclaredDatabase, ...]
@@ -93,20 +93,21 @@ class Objects:
 @dataclass(frozen=True)
 class Import:
     id: str
-    request: str  # a requested cutover or cancellation; empty if there is none
+    request: str  # the user's request to cut over to the imported data, or to cancel the import; empty if there is none
 
 
 @dataclass(frozen=True)
 class ShardedTable:
     name: str
     key: str
-    # Names of indexes. They decide no row's shard, so a split may go on after they change.
+    # The unique indexes for which uniqueness within each shard is enough. `==` ignores this field, so that a change to the list does not
+    # interrupt a running split of the data into shards.
     unique_within_shard: tuple[str, ...] | None = field(default=None, compare=False)
 
 
 @dataclass(frozen=True)
 class Tables:
-    """The sharded and the copied tables. They are also stored in the table scalableapp_sharding."""
+    """The tables that are split across shards, and those copied to every shard. The table scalableapp_sharding also stores these lists."""
     sharded: tuple[ShardedTable, ...]
     copied: tuple[str, ...]
 
@@ -118,7 +119,7 @@ class Hosts:
     read: str
 
 
-FAILED_MIGRATION = "the failed migration"  # `Sharding.hold` while no Job of a failed migration runs
+FAILED_MIGRATION = "the failed migration"  # the value of `Sharding.hold` after a migration has failed and its Job has ended
 
 
 @dataclass(frozen=True)
@@ -128,25 +129,25 @@ class Sharding:
     created_sharded: bool
     tables: Tables
     extensions: tuple[str, ...]
-    hosts: Mapping[str, Hosts]  # by the cluster's number
-    target: Mapping[str, int]  # the cluster of each shard and database
+    hosts: Mapping[str, Hosts]  # each cluster's host names, by cluster number
+    target: Mapping[str, int]  # for each shard and database, by name: the number of the cluster that should hold it
     ready: tuple[int, ...]
     accepting: tuple[int, ...]  # the ready clusters to which data may move
     paused: bool
-    hold: str  # the migration that moves wait for; empty if there is none
+    hold: str  # the schema migration that shard moves must wait for; empty if there is none
     backups: bool
     connections: int  # the connections that one pooler may open to one cluster
     two_regions: bool = False
-    pools: Mapping[str, int] | None = None  # one pooler's pool size for each database name, by cluster number
+    pools: Mapping[str, int] | None = None  # by cluster number: the connections that one pooler keeps for each shard or database there
     app_pool: int | None = None
-    migration_is_due: bool = False  # `tables` may be ahead of the schema
+    migration_is_due: bool = False  # true if `tables` may name tables that a pending migration has yet to create
 
 
 @dataclass(frozen=True)
 class Sibling:
-    """Another cluster of shards in this region."""
+    """Another database cluster of the same sharded database in this region."""
     scope: str  # the cluster's scope in Patroni
-    host: str  # the host of the same cluster in the other region
+    host: str  # the host of that cluster's counterpart in the other region
     port: int
 
 
@@ -154,68 +155,69 @@ class Sibling:
 class Regions:
     name: str
     primary: str
+    # A counter that rises each time the primary region changes.
     term: int
     peer: str = ""  # the other region's name; empty if this is the only region
     host: str = ""
     port: int = 0
     force_term: int = field(default=0, metadata={"key": "force_term"})
     discard_term: int = field(default=0, metadata={"key": "discard_term"})
-    drained: bool = False  # the operator has stopped the jobs for a handover
+    drained: bool = False  # true once the operator has stopped this region's jobs, so that the other region can become primary
     purge: str = ""
     release: str = ""
     migrated: bool = False
-    cluster: int | None = None  # only with sharding
-    siblings: Mapping[str, Sibling] | None = None  # by number
-    releases: str = ""  # the canary's verdicts, for the other region
-    flushed: int | None = None  # the term of the last takeover after which Redis was flushed; None without Redis
-    jobs: Mapping[str, int] | None = None  # with `drained`: the time up to which this region has started each job's runs
+    cluster: int | None = None  # this database cluster's number; None without sharding
+    siblings: Mapping[str, Sibling] | None = None  # the other shard clusters in this region, by cluster number
+    releases: str = ""  # the results of this region's canary tests; the pods pass them on to the other region
+    flushed: int | None = None  # the last `term` in which this region became primary and emptied its stale Redis; None without Redis
+    jobs: Mapping[str, int] | None = None  # set with `drained`: for each scheduled job, the Unix time up to which this region has run it
 
 
 @dataclass(frozen=True)
 class GuardedRun:
-    id: str  # identifies one attempt to migrate
+    id: str  # identifies one attempt at a schema migration, which the migration guard (guard/) watches
     max_block_seconds: int
-    accept: bool  # if true, the guards only report and stop nothing
+    accept: bool  # if true, blocking or breaking changes are only reported, and the migration continues
 
 
 @dataclass(frozen=True)
 class Guard:
-    release: str  # changes when another release has rolled out
+    release: str  # identifies the application release that has rolled out
     run: GuardedRun | None = None
-    canary: bool | None = None  # pods of a release that is being tested may send statements
+    canary: bool | None = None  # true while pods of a release under canary test may send SQL statements
 
 
-# One document for each reader.
+# The top-level settings documents, one for each program that reads them.
 
 @dataclass(frozen=True)
 class Settings:
-    """The base of every document."""
+    """The base class of every settings document."""
     protocol: int = field(default=0, kw_only=True)
 
 
 @dataclass(frozen=True)
 class MemberSettings(Settings):
-    """JSON text under `scalableapp` in Patroni's dynamic configuration. It changes while the member runs."""
+    """A database pod's settings, stored as JSON under `scalableapp` in Patroni's dynamic configuration. They can change at run time."""
     backup_server: bool = False
     archive: Repository | None = None
     most_waiting_mib: int | None = None  # unarchived WAL beyond this size is discarded
     objects: Objects | None = None
     import_: Import | None = None
-    poolers: str = ""  # the label selector of the poolers that can be paused
+    poolers: str = ""  # the label selector of the pooler pods; set only in transaction mode, in which poolers can be paused
     report_disk_usage: bool = False
-    cluster: int | None = None  # only with sharding
-    sharding: Sharding | None = None  # only on cluster 0
+    cluster: int | None = None  # this database cluster's number; None without sharding
+    sharding: Sharding | None = None  # set only on cluster 0, which coordinates the shards
     regions: Regions | None = None
     confirmed_major: int | None = None
     guard: Guard | None = None
-    masking: bool = False  # a copy has its data, and its mask has not succeeded yet
-    archive_instance: str = ""  # only members whose tag `instance` has this value may archive; if empty, all may
-    hold_jobs: bool = False  # the subscriptions and pg_cron jobs that a restore has switched off stay off
+    masking: bool = False  # true while this database is a copy whose data is loaded, but not yet anonymized by the `copy.mask` Job
+    archive_instance: str = ""  # only pods that report this value in `Tags.instance` may archive WAL; if empty, all may
+    hold_jobs: bool = False  # if true, the subscriptions and pg_cron jobs that a restore has disabled stay disabled
 
 
 @dataclass(frozen=True)
 class StartSettings(Settings):
-    """Under `scalableapp` in patroni.yml. A member reads it when it starts."""
+    """The settings that a database pod reads once at startup, from `scalableapp` in patroni.yml."""
     tls_names: tuple[str, ...] = ("localhost",)
     reindex: bool = False
     restore: Restore | None = None
@@ -230,10 +232,10 @@ class PoolerSettings(Settings):
     tls_names: tuple[str, ...]
     write_host: str
     read_host: str
-    second_host: str | None = None  # the host of cluster 1
+    second_host: str | None = None  # the host of database cluster 1, which supplies the shard map if cluster 0 does not answer
     peers_host: str | None = None
     has_signer: bool = False
-    protects_statements: bool = False  # only the bundle of 0.8 depends on it
+    protects_statements: bool = False  # true in transaction pooling mode; only pooler pods created by operator version 0.8 read it
     longest_pause_seconds: float | None = field(default=None, metadata={"only_in_tests": True})
 
 
@@ -241,7 +243,7 @@ class PoolerSettings(Settings):
 class BackupSettings(Settings):
     repository: Repository
     retention_days: int
-    members: str  # the members' headless Service
+    members: str  # the headless Service of the database pods
     data_directory: str
     sockets: str
     volume_path: str
@@ -263,32 +265,32 @@ class UpgradeSettings(Settings):
     primary: str
     backup: str  # the backup pod's host
     volume_gib: int
-    follows: bool = False  # the data is copied from the other region instead of converted
+    follows: bool = False  # if true, the upgraded data is copied from the other region instead of being converted here
 
 
-# Tags.
+# Tags: the state that a database pod reports to the operator through Patroni.
 
 @dataclass(frozen=True)
 class ArchiveTag:
     id: str | None = None  # identifies the repository that this primary archives to
     error: str | None = None
     keeps_serving: bool | None = None
-    discarded_at: int | None = None  # seconds since 1970, like stalled_since
+    discarded_at: int | None = None  # when unarchived WAL was last discarded; in seconds since 1970, like stalled_since
     stalled_since: int | None = None
     minutes_left: int | None = None
-    credentials: str | None = None  # the kind of credentials
+    credentials: str | None = None  # the type of the bucket's credentials, such as AccessKey
     refuses_writes_since: int | None = None
 
 
 @dataclass(frozen=True)
 class ChecksumFailureTag:
-    database: str  # empty for a catalog that all databases share
+    database: str  # the database with the damaged page; empty for a catalog that all databases share
     at: int  # seconds since 1970
 
 
 @dataclass(frozen=True)
 class ObjectsTag:
-    id: str  # the ID of the settings that this tag answers
+    id: str  # the `Objects.id` of the settings that this result belongs to
     reason: str | None = None
     subject: str | None = None
     message: str | None = None
@@ -309,7 +311,7 @@ class RestoredTag:
 @dataclass(frozen=True, kw_only=True)
 class ImportTag:
     copies: int | None = None
-    request: str | None = None  # the last request that was answered
+    request: str | None = None  # the last cutover or cancellation request that was handled
     refusal: str | None = None
     source_lost: bool | None = None
     step: str
@@ -352,7 +354,7 @@ class FinishedMove:
 
 @dataclass(frozen=True)
 class ShardsTag:
-    shards: tuple[int, ...] | None = None  # each shard's cluster; -1 while still in `app`, -2 if on no cluster
+    shards: tuple[int, ...] | None = None  # each shard's cluster number; -1 if it is still in the database `app`, -2 if on no cluster
     epochs: tuple[int, ...] | None = None
     databases: Mapping[str, int] | None = None
     empty: tuple[int, ...] | None = None  # the clusters that hold no data
@@ -362,13 +364,13 @@ class ShardsTag:
     split: bool | None = None
     split_first: bool | None = None
     findings: tuple[Finding, ...] | None = None
-    id: str | None = None  # the ID of the settings that this tag answers
-    routed: int | None = None  # how many database names the poolers know
+    id: str | None = None  # the `Sharding.id` of the settings that this result belongs to
+    routed: int | None = None  # the number of shards and databases that every pooler can route to
     held: str | None = None
     problem: str | None = None
     move: RunningMove | None = None
     last: FinishedMove | None = None
-    shared_lag_seconds: int | None = None  # the lag of `copiedTables` in the slowest shard
+    shared_lag_seconds: int | None = None  # how far replication of `sharding.copiedTables` lags in the slowest shard
 
 
 @dataclass(frozen=True)
@@ -379,7 +381,7 @@ class ShardLoadTag:
 
 @dataclass(frozen=True)
 class CollationTag:
-    """The libraries and CPU with which the indexes were built. It is also the content of collation.json."""
+    """The collation libraries' versions and the CPU architecture with which the indexes were built. Also stored in collation.json."""
     libc: str | None = None
     icu: str | None = None
     architecture: str | None = None
@@ -395,7 +397,7 @@ class RegionTag:
     message: str | None = None
     in_sync: bool | None = None
     behind_bytes: int | None = None
-    last_caught_up: int | None = None  # seconds since 1970
+    last_caught_up: int | None = None  # when this region was last caught up with the other, in seconds since 1970
     primary: str | None = None
     term: int | None = None
     forced: int | None = None
@@ -403,15 +405,15 @@ class RegionTag:
     release: str | None = None
     no_data: bool | None = None
     peer_releases: str | None = None
-    peer_major: int | None = None  # the major version of the data that has replaced this region's in the other region
-    takeover: int | None = None  # the term in which this region last became the primary
-    flushed: int | None = None  # repeats `Regions.flushed`
-    jobs: Mapping[str, int] | None = None  # repeats `Regions.jobs` of the region that handed over
+    peer_major: int | None = None  # the other region's new PostgreSQL major version, while this region still has pre-upgrade data
+    takeover: int | None = None  # the value of `term` when this region last became the primary region
+    flushed: int | None = None  # repeats `Regions.flushed`, so that the operator can recover the value if its status is lost
+    jobs: Mapping[str, int] | None = None  # the `Regions.jobs` that the former primary region handed over to this region
 
 
 @dataclass(frozen=True)
 class DivergedWalTag:
-    """Describes saved diverged WAL. It is also the content of the summary.json beside that WAL."""
+    """Describes diverged WAL: WAL that a former primary wrote and the new primary lacks. Also stored beside that WAL, in summary.json."""
     path: str
     timeline: int
     fork_lsn: str
@@ -430,28 +432,28 @@ class GuardFinding:
 
 @dataclass(frozen=True, kw_only=True)
 class GuardTag:
-    id: str | None = None  # the ID of the guarded run
+    id: str | None = None  # the `GuardedRun.id` of the migration attempt
     step: str
     waits_for: str | None = None
     statements: int | None = None
     unchecked: int | None = None
-    seconds: int | None = None  # the period in which the statements were recorded
+    seconds: int | None = None  # for how long the application's SQL statements were recorded before they were checked
     unenforced: str | None = None
     findings: tuple[GuardFinding, ...] | None = None
     login_unused: bool | None = None
-    bypassed: bool | None = None  # the schema changed without the guarded login, which is the first cause in `unenforced`
-    recorder: str | None = None  # identifies the member's statistics, and changes when it loses its volume
+    bypassed: bool | None = None  # true if a role other than the migration's role changed the schema; `unenforced` then says so too
+    recorder: str | None = None  # the ID of this pod's record of SQL statements; it changes when the pod loses its volume
 
 
 @dataclass(frozen=True)
 class FaultTag:
     reason: str
-    held_by: str | None = None  # why the primary does not step down
+    held_by: str | None = None  # why the faulty primary must not step down, such as RateLimit; None if it may
 
 
 @dataclass(frozen=True)
 class SteppedDownTag:
-    """The last automatic step-down. It is also stored in the annotation scalableapp.dev/stepped-down."""
+    """The last time that a faulty primary gave up its role by itself. Also stored in the annotation scalableapp.dev/stepped-down."""
     member: str
     reason: str
     at: int  # seconds since 1970
@@ -459,7 +461,7 @@ class SteppedDownTag:
 
 @dataclass(frozen=True)
 class CertificateTag:
-    """The validity of the user's certificate, in seconds since 1970."""
+    """The validity period of the certificate in `tls.secretName`, in seconds since 1970."""
     not_before: int
     not_after: int
 
@@ -473,21 +475,21 @@ class VolumeTag:
 
 @dataclass(frozen=True)
 class Tags:
-    """A member's `tags` in Patroni's REST API. Each part of the member fills in its own fields."""
+    """The state that a database pod reports as `tags` in Patroni's REST API. Each module fills in its own fields."""
     protocol: int | None = None
     bundle: str | None = None
     unknown_time_zone: str | None = None
-    waiting: str | None = None  # what Patroni waits for while no member leads
+    waiting: str | None = None  # what Patroni is waiting for while the cluster has no leader
     no_data: bool | None = None
     login: str | None = None
     stalled: bool | None = None
     replay_stalled: bool | None = None
     replay_lag_seconds: int | None = None
-    unreachable: tuple[str, ...] | None = None  # members that a standby cannot connect to, while the primary is one of them
+    unreachable: tuple[str, ...] | None = None  # the pods that this standby cannot connect to; set only if the primary is among them
     fault: FaultTag | None = None
     stepped_down: SteppedDownTag | None = None
     slow_standby: str | None = None
-    lost_statements: bool | None = None  # a client missed its unnamed statement in the last hour
+    lost_statements: bool | None = None  # true if a client lost its unnamed prepared statement in a pooler in the last hour
     session_state: tuple[str, ...] | None = None  # the kinds of session state that poolers erased in the last hour
     tls: str | None = None
     archive: ArchiveTag | None = None
@@ -508,20 +510,20 @@ class Tags:
     disk_full: bool | None = None
     guard: GuardTag | None = None
     masking: str | None = None
-    mask_problem: str | None = None  # why `masking` is Failed
-    age: tuple[Finding, ...] | None = None  # IDs and keys that run out, what holds VACUUM back, and outdated extensions
+    mask_problem: str | None = None  # the error message if `masking` is Failed
+    age: tuple[Finding, ...] | None = None  # warnings: transaction IDs or sequences are running out, VACUUM is blocked, extensions are old
     restoring: str | None = None  # how far this member's restore has got
     preparing: str | None = None  # what a switchover or a restart waits for, or why it was refused
-    completes_archive: bool | None = None  # a former primary still sends WAL of its own to the archive
-    unarchived_wal: bool | None = None  # a former primary has unarchived WAL; this stays set through an outage of the repository
-    wal_fills_volume: bool | None = None  # unarchived WAL leaves a former primary too little room to follow
-    checksum_failure: ChecksumFailureTag | None = None  # the most recent failure
-    instance: str | None = None  # changes when the namespace is restored from a snapshot
+    completes_archive: bool | None = None  # true while this former primary is uploading its remaining WAL to the archive
+    unarchived_wal: bool | None = None  # true while this former primary has unarchived WAL, even if its uploads have stalled (up to 1 h)
+    wal_fills_volume: bool | None = None  # true if unarchived WAL leaves this former primary too little space to replicate
+    checksum_failure: ChecksumFailureTag | None = None  # the most recent damaged page that this server has found
+    instance: str | None = None  # the UID of Patroni's config Endpoints, which changes when the namespace is restored from a snapshot
     certificate: CertificateTag | None = None
     volume: VolumeTag | None = None
-    held: tuple[str, ...] | None = None  # the subscriptions and pg_cron jobs that wait for a swap, in words
-    rotated: bool | None = None  # the application's password was rotated before this member became the primary
-    architecture: str | None = None  # this member's CPU architecture; `collation` has that of the data
+    held: tuple[str, ...] | None = None  # describes the restored subscriptions and pg_cron jobs that are still switched off
+    rotated: bool | None = None  # true if the application's password was ever rotated; checked once, when this member becomes the primary
+    architecture: str | None = None  # this pod's CPU architecture; `collation` has the one on which the indexes were built
 
 
 # Conversion from and to JSON.
@@ -531,8 +533,8 @@ class MissingKey(ValueError):
 
 
 class _Incomplete:
-    """Stands for an optional block that lacks a key. It fails where it is used, so that the member's other duties go on. None would
-    be wrong: a member without `regions` promotes without asking."""
+    """A placeholder for an optional settings block that lacks a required key. It raises MissingKey only when used, so the pod's other tasks
+    go on. None would be unsafe here: a pod whose `regions` is None promotes itself without asking the other region."""
 
     def __init__(self, error: MissingKey) -> None:
         self._message = str(error)
@@ -543,7 +545,7 @@ class _Incomplete:
 
 @functools.cache
 def fields_of(kind: Any) -> dict[str, "dataclasses.Field[Any]"]:
-    """Returns a dataclass's fields by JSON key. A field whose name is a Python keyword ends with an underscore."""
+    """Returns a dataclass's fields by JSON key, such as `size_mib` by "sizeMiB" and `import_` by "import"."""
     def key_of(name: str) -> str:
         return re.sub(r"_([a-z]*)", lambda word: {"mib": "MiB", "gib": "GiB"}.get(word[1], word[1].capitalize()), name)
 
@@ -552,7 +554,7 @@ def fields_of(kind: Any) -> dict[str, "dataclasses.Field[Any]"]:
 
 def _value(kind: Any, value: Any) -> Any:
     origin, arguments = typing.get_origin(kind), typing.get_args(kind)
-    if isinstance(kind, types.UnionType):  # an optional type: X | None
+    if isinstance(kind, types.UnionType):
         try:
             return None if value == {} and dataclasses.is_dataclass(arguments[0]) else _value(arguments[0], value)
         except MissingKey as error:
@@ -564,7 +566,7 @@ def _value(kind: Any, value: Any) -> Any:
     return parse(kind, value) if dataclasses.is_dataclass(kind) else value
 
 
-@functools.cache  # cached so that each case is logged only once
+@functools.cache  # cached, so that the warning is logged once per protocol version
 def _log_newer(protocol: int) -> None:
     logger.warning("the operator's settings have protocol %d, and this bundle has %d: settings that it does not know are ignored until "
                    "this pod is replaced", protocol, PROTOCOL)
@@ -585,7 +587,7 @@ def parse(kind: type[Block], values: Mapping[str, Any]) -> Block:
 
 
 def encode(value: Any) -> Any:
-    """Converts a value for json.dumps. An optional block without any value is left out, like None."""
+    """Converts a value for json.dumps. It omits fields that are None, and nested dataclasses that would become `{}`."""
     if isinstance(value, (tuple, list)):
         return [encode(item) for item in value]
     if isinstance(value, Mapping):
@@ -611,5 +613,5 @@ def _member_settings(text: str) -> MemberSettings:
 
 
 def member_settings(config: Mapping[str, Any]) -> MemberSettings:
-    """Returns the settings in Patroni's dynamic configuration. The parse is cached, because several threads ask every second."""
+    """Parses this pod's settings from Patroni's dynamic configuration. The result is cached, as several threads need it every second."""
     return _member_settings(config.get("scalableapp") or "{}")

@@ -1,5 +1,5 @@
-"""Makes a data directory usable after a kill or a power loss. Patroni does not recover from a copy, a rewind or a removal that
-was cut off, and PostgreSQL does not start on a torn lock file."""
+"""Makes a data directory usable after a kill or a power loss. Patroni does not recover if it was interrupted while it cloned, rewound or
+removed the directory, and PostgreSQL does not start with a half-written lock file."""
 import contextlib
 import glob
 import os
@@ -14,11 +14,11 @@ from typing import Any
 from . import binary_formats
 from .patching import Method, patch
 
-# A marker file in the data directory, created when the bootstrap ends. A copied marker proves nothing, as it may arrive first.
+# A marker file, created in the data directory after the bootstrap. It does not prove complete data, as an unfinished clone may contain it.
 COMPLETE = "complete"
 # Suffixes of the data directory's path.
 CHANGING = ".changing"  # a file that exists while the directory is inconsistent
-DISCARDED = ".discarded"  # an inconsistent directory, kept until there is a primary to copy
+DISCARDED = ".discarded"  # an inconsistent directory, kept until this member can clone a primary
 UNKNOWN = ".incomplete"  # a directory that no member of this cluster made
 PREVIOUS = ".previous"  # a consistent directory, kept while a newer one is copied
 CONTROL_FILE_BYTES = 8192
@@ -46,7 +46,8 @@ def remove_marker(path: str) -> None:
 
 
 def is_of_unknown_version(data: str) -> bool:
-    """Whether the bundle does not know the data's version. A missing or torn PG_VERSION gives False, as it means an incomplete copy."""
+    """Whether the data's PostgreSQL version is unsupported. Returns False if PG_VERSION is missing or half-written, as in a partial
+    copy."""
     try:
         with open(os.path.join(data, "PG_VERSION"), encoding="ascii", errors="replace") as file:
             major = file.read().strip()
@@ -56,7 +57,7 @@ def is_of_unknown_version(data: str) -> bool:
 
 
 def identifier_by_pg_controldata(data: str) -> str:
-    """Reads the system identifier. Raises OSError if there is none, because the callers discard data that has no identifier."""
+    """Returns the system identifier. A failure raises OSError instead of returning None, which would make the callers discard the data."""
     done = subprocess.run(["pg_controldata", data], env={**os.environ, "LC_ALL": "C"}, capture_output=True, text=True, errors="replace",
                           check=False)
     if not (found := re.search(r"^Database system identifier: +(\d+)$", done.stdout, re.MULTILINE)):
@@ -101,7 +102,7 @@ def restore_previous(data: str) -> None:
 
 @contextlib.contextmanager
 def replaced(data: str) -> Iterator[None]:
-    """Keeps a stopped server's data, if there is room, until the block has copied new data, whose source may be lost meanwhile."""
+    """Sets a stopped server's data aside, if there is room, while the `with` block copies new data. If that fails, the old data returns."""
     if system_identifier(data) and shutil.disk_usage(data).free > size_of(data) * 1.5:
         set_aside(data, PREVIOUS, "is being replaced")
     try:
@@ -111,8 +112,8 @@ def replaced(data: str) -> Iterator[None]:
 
 
 def repair(data: str, cluster_identifier: Callable[[], str | None]) -> None:
-    """Leaves a consistent data directory or none. cluster_identifier returns the system identifier that Patroni recorded at the
-    end of the bootstrap: empty during the bootstrap, None before it."""
+    """Keeps the data directory if it is consistent, and otherwise moves it away. `cluster_identifier` returns the system identifier that
+    Patroni recorded at the end of the bootstrap. That function returns "" during the bootstrap, and None before it."""
     restore_previous(data)
     if os.path.isdir(data) and os.listdir(data):
         identifier = None if os.path.exists(data + CHANGING) else system_identifier(data)
@@ -121,7 +122,7 @@ def repair(data: str, cluster_identifier: Callable[[], str | None]) -> None:
             if recorded is None:
                 set_aside(data, f"{UNKNOWN}-{time.time_ns()}" if os.path.exists(data + UNKNOWN) else UNKNOWN)
             elif recorded == identifier and not os.path.exists(os.path.join(data, "backup_label")):
-                create_marker(os.path.join(data, COMPLETE))  # a power loss took only the marker
+                create_marker(os.path.join(data, COMPLETE))  # the data is complete, and a power loss only lost the marker
             else:
                 set_aside(data, DISCARDED)
             if recorded == "":  # the bootstrap was cut off, so no client has ever written
@@ -130,7 +131,8 @@ def repair(data: str, cluster_identifier: Callable[[], str | None]) -> None:
 
 
 def remove_lock_files(data: str, socket_directory: str) -> None:
-    """Removes stale lock files. No server runs in a container that has just started, but their process ID may be in use again."""
+    """Removes PostgreSQL's lock files at container start, when no server runs. An unrelated process may now have the PID in an old lock
+    file, and would be mistaken for a running server."""
     for path in (os.path.join(data, "postmaster.pid"), *glob.glob(os.path.join(socket_directory, ".s.PGSQL.*.lock"))):
         with contextlib.suppress(FileNotFoundError):
             os.remove(path)
@@ -138,11 +140,12 @@ def remove_lock_files(data: str, socket_directory: str) -> None:
 
 @contextlib.contextmanager
 def changing(data: str) -> Iterator[None]:
-    """Marks the directory as inconsistent during the block. The marker stays only if the process dies; Patroni handles other failures."""
-    if os.path.exists(data + CHANGING):  # a nested call: a clone removes what its failed attempt left
+    """Marks the directory as inconsistent during the `with` block. The marker stays only if the process dies. After an exception it is
+    removed, because Patroni handles those failures itself."""
+    if os.path.exists(data + CHANGING):  # a nested call, as when a clone cleans up after its failed attempt
         yield
         return
-    with contextlib.suppress(OSError):  # a full disk must not prevent the removal that frees it
+    with contextlib.suppress(OSError):  # on a full disk, go on without the marker: the block may be about to free space
         create_marker(data + CHANGING)
     try:
         yield
@@ -157,7 +160,7 @@ def guard(bootstrap: Any, rewind: Any, postgresql: Any, data: str) -> None:
 
     def basebackup(copy: Method, self: Any, url: str, environment: dict[str, str], options: Any) -> Any:
         shutil.rmtree(data + DISCARDED, ignore_errors=True)
-        # The server's timeout of 5 s is for failover. A copy to a slow disk pauses for longer.
+        # The usual wal_sender_timeout of 5 s is meant for fast failover. Raise it here, because a copy to a slow disk can pause for longer.
         return marked(copy, self, url, {**environment, "PGOPTIONS": "-c wal_sender_timeout=5min"}, options)
 
     patch(bootstrap, "basebackup", basebackup)

@@ -1,4 +1,4 @@
-"""Creates the extensions, databases and roles of the spec on the primary, and locks the roles that have left it. It drops nothing."""
+"""Creates the spec's extensions, databases and roles on the primary, and locks roles that were removed from the spec. It drops nothing."""
 import logging
 import re
 from typing import Any
@@ -12,7 +12,8 @@ from .shards import pooler_user, records
 APPLICATION = "app"  # the name of the application's database and of its role
 TABLE_RIGHTS = {"ReadOnly": "SELECT", "ReadWrite": "SELECT, INSERT, UPDATE, DELETE"}
 SEQUENCE_RIGHTS = {"ReadOnly": "SELECT", "ReadWrite": "SELECT, USAGE"}
-# Comments of roles. The first is a pattern for `Objects.owner` of any application, because restored data has the roles of its source.
+# A role's SQL comment shows whether the role is in the spec (DECLARED) or was removed from it (REMOVED). DECLARED matches the comment that
+# any ScalableApp writes (`Objects.owner`), because a restored database has the roles of the application that made the backup.
 DECLARED, REMOVED = "^ScalableApp [^ ]+ [^ ]*$", "no longer in the spec of its ScalableApp"
 COMMENT = "shobj_description(r.oid, 'pg_authid')"
 IS_LOCKED = f"(NOT r.rolcanlogin AND {COMMENT} = '{REMOVED}')"
@@ -30,7 +31,7 @@ def extensions_of(wanted: contract.Objects) -> dict[str, tuple[str, ...]]:
 
 
 def local_extensions(cursor: Any, wanted: contract.Objects) -> dict[str, tuple[str, ...]]:
-    """Returns the extensions of each database that serves on this cluster. Shards have the extensions of `app`."""
+    """Returns the wanted extensions of each database that is in use on this cluster. Shards get the extensions of the database `app`."""
     serving = [name for name, in sql.rows(cursor, "SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> 0 AND "
                                                   "has_database_privilege(datdba, oid, 'CONNECT')")]
     of_shards = {name: wanted.extensions for name in serving if wanted.extensions and re.fullmatch(r"shard_\d+", name)}
@@ -39,7 +40,8 @@ def local_extensions(cursor: Any, wanted: contract.Objects) -> dict[str, tuple[s
 
 
 def is_in_shard_map(cursor: Any, name: str) -> bool:
-    """Whether the shard map lists the database. It may then be on another cluster, and must not be created a second time."""
+    """Whether the shard map, the table of which PostgreSQL cluster holds which database, lists `name`. A listed database may be on another
+    cluster, and must not be created here a second time."""
     return bool(sql.rows(cursor, records.EXISTS)[0][0] and sql.rows(cursor, "SELECT FROM public.scalableapp_shards WHERE name = %s", name))
 
 
@@ -61,7 +63,7 @@ def check_extensions(cursor: Any, wanted: contract.Objects) -> contract.ObjectsT
 
 
 def grant(cursor: Any, role: str, level: str) -> None:
-    """Grants access to the application's present and future objects. It uses one transaction, so a reader never lacks a right."""
+    """Grants access to the application's present and future objects. Revoking and granting share a transaction, so no query sees a gap."""
     sql.run(cursor, "BEGIN; SET LOCAL ROLE {}", APPLICATION)
     defaults = "ALTER DEFAULT PRIVILEGES FOR ROLE {} "
     for kind, rights in (("TABLES", TABLE_RIGHTS[level]), ("SEQUENCES", SEQUENCE_RIGHTS[level]), ("SCHEMAS", "USAGE")):
@@ -79,7 +81,7 @@ def grant(cursor: Any, role: str, level: str) -> None:
 
 
 def has_access(cursor: Any, role: str, level: str) -> bool:
-    """Whether the role has this level. The default privileges show what was granted, and are gone if the database was recreated."""
+    """Whether grant() has given the role this access level. It checks the default privileges, which are lost with a recreated database."""
     rights = sql.rows(cursor, "SELECT privilege_type FROM pg_default_acl, aclexplode(defaclacl) WHERE defaclrole = %s::regrole "
                               "AND defaclobjtype = 'r' AND defaclnamespace = 0 AND grantee = quote_ident(%s)::regrole", APPLICATION, role)
     return {right for right, in rights} == set(TABLE_RIGHTS[level].split(", "))
@@ -95,7 +97,7 @@ def create_roles_and_databases(cursor: Any, wanted: contract.Objects) -> None:
 
 
 def lacking_password(cursor: Any, wanted: contract.Objects) -> list[str]:
-    """Returns the roles whose comment shows that their password was not set for this application, as in restored data."""
+    """Returns the roles that need a password, such as new or restored ones. They lack the SQL comment that set_password() writes."""
     return [name for name, in sql.rows(cursor, "SELECT rolname FROM pg_roles WHERE rolname = ANY(%s::name[]) AND "
                                                "shobj_description(oid, 'pg_authid') IS DISTINCT FROM %s ORDER BY 1",
                                        logins_of(wanted), wanted.owner)]
@@ -108,12 +110,14 @@ def set_password(wanted: contract.Objects, role: str, password: str) -> None:
 
 
 def lock_removed(cursor: Any, wanted: contract.Objects | None) -> None:
-    """Locks the roles that have left the spec. If one returns, its changed comment makes it get its password and login again."""
+    """Disables the login and erases the password of each role that was removed from the spec. The role's SQL comment becomes REMOVED, so
+    that lacking_password() lists the role if it is added to the spec again."""
     for name, in sql.rows(cursor, f"SELECT rolname FROM pg_roles r WHERE {COMMENT} ~ %s AND rolname <> ALL(%s::name[])",
                           DECLARED, logins_of(wanted) if wanted else []):
         sql.run(cursor, ALTER_ROLE + f"NOLOGIN PASSWORD NULL; COMMENT ON ROLE {{0}} IS '{REMOVED}'", name)
         logger.info("locked the role %s, which the spec no longer has", name)
-    # The poolers' login keeps its password, or the mover would set it again.
+    # Each role has a second login for the poolers (NAME-pooler), which is locked and unlocked with the role. Erasing that login's password
+    # would be useless, because shards/setup.py would set it again.
     for name, is_locked in sql.rows(cursor, f"SELECT p.rolname, {IS_LOCKED} FROM pg_roles r JOIN pg_roles p ON p.rolname = r.rolname || %s "
                                             f"WHERE p.rolcanlogin = {IS_LOCKED} AND ({COMMENT} ~ %s OR {COMMENT} = %s)",
                                     pooler_user(""), DECLARED, REMOVED):
@@ -121,7 +125,7 @@ def lock_removed(cursor: Any, wanted: contract.Objects | None) -> None:
 
 
 def shut_out_removed(wanted: contract.Objects | None, is_primary: bool) -> None:
-    """Every member ends the sessions of locked roles, because NOLOGIN only refuses new ones."""
+    """Locks removed roles on the primary, and ends their sessions on every server, because NOLOGIN only refuses new sessions."""
     with sql.superuser() as cursor:
         if is_primary:
             lock_removed(cursor, wanted)
@@ -130,7 +134,7 @@ def shut_out_removed(wanted: contract.Objects | None, is_primary: bool) -> None:
 
 
 def ensure(wanted: contract.Objects) -> contract.ObjectsTag:
-    """Returns the tag for the operator. Nothing is created unless the image has every extension."""
+    """Creates the missing objects, and returns the result for the operator. Nothing is created unless the image has every extension."""
     subject = ""
     try:
         with sql.superuser() as cursor:

@@ -37,7 +37,6 @@ def position_of(lsn: str) -> int:
 
 
 def parse_history(text: str, timeline: int) -> History:
-    """Parses the history file of `timeline`."""
     lines = re.findall(r"^(\d+)\t([0-9A-F]+/[0-9A-F]+)", text, re.MULTILINE)
     return [*((int(parent), position_of(lsn)) for parent, lsn in lines), (timeline, OPEN_END)]
 
@@ -51,7 +50,7 @@ def local_history(wal: str, timeline: int) -> History:
 
 
 def find_fork(local: History, remote: History) -> tuple[int, int]:
-    """The last common timeline, and the position where the first of the two servers left it."""
+    """Returns the last timeline that both histories share, and the WAL position at which they diverge."""
     fork = (local[0][0], 0)
     for ours, theirs in zip(local, remote):
         if ours[0] != theirs[0]:
@@ -63,8 +62,8 @@ def find_fork(local: History, remote: History) -> tuple[int, int]:
 
 
 def read_segment(path: str) -> Segment:
-    """Finds the written part of a segment by the position in each page's header, because a recycled segment has old pages. A segment of an
-    unknown version counts as full, so that too much is saved rather than too little."""
+    """Returns the range of WAL that a segment file holds. A recycled file still has old pages, so the range ends at the first page whose
+    header has the wrong position. A file in an unknown WAL format counts as full, so that too much is saved rather than too little."""
     name = os.path.basename(path)
     start = (int(name[8:16], 16) << 32) + int(name[16:], 16) * os.path.getsize(path)
     position = end = start
@@ -94,8 +93,8 @@ def lsn_text(position: int) -> str:
 def count_commits(directory: str, timeline: int, position: int, end: int) -> int | None:
     if shutil.which("pg_waldump") is None:
         return None
-    # pg_waldump usually ends with an error, at the end of the WAL. Without --end, it waits 5 s for a missing next segment, and synchronous
-    # commits may be waiting for this member.
+    # Without --end, pg_waldump would wait 5 s for a further segment. The wait would delay the rewind, and any synchronous commits that need
+    # this server. The exit code is ignored, because pg_waldump usually fails at the end of the WAL.
     command = ["pg_waldump", "--path", directory, "--timeline", str(timeline), "--start", lsn_text(position), "--end", lsn_text(end),
                "--rmgr", "Transaction"]
     with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as dump:
@@ -108,12 +107,12 @@ def saved_sets(root: str) -> list[str]:
 
 
 def has_room(volume: str, size: int) -> bool:
-    """Whether `size` bytes of WAL past a fork can be saved. They may begin and end in segments that are mostly empty."""
+    """Whether `size` bytes of diverged WAL fit on the volume. Whole 16 MiB segment files are saved, so up to two more may be needed."""
     return shutil.disk_usage(volume).free - RESERVED_BYTES >= size + 2 * (16 << 20)
 
 
 def make_room(root: str, wanted: int, limit: int) -> int:
-    """Removes older sets as far as the limit demands, and returns how many bytes may be saved."""
+    """Removes older folders of saved WAL until `wanted` bytes fit within `limit`. Returns how many bytes may be saved."""
     volume = shutil.disk_usage(root)
     limit = min(limit, volume.total // 10)
     sizes = {path: sum(map(os.path.getsize, glob.glob(os.path.join(path, "?" * 24)))) for path in saved_sets(root)}
@@ -125,10 +124,10 @@ def make_room(root: str, wanted: int, limit: int) -> int:
 
 
 def save(wal: str, root: str, local: History, remote: History, limit: int = MOST_BYTES) -> None:
-    """Keeps the segments from the fork on, because WAL can only be read without a gap."""
+    """Saves the diverged WAL. If not all of it fits, the earliest segments are kept, because WAL cannot be read past a gap."""
     timeline, position = find_fork(local, remote)
     target = os.path.join(root, f"{position:016X}-{timeline}")
-    if os.path.exists(target):  # an earlier attempt to rewind may have overwritten the originals
+    if os.path.exists(target):  # already saved, and an earlier rewind attempt may have overwritten the originals since
         return
     segments = segments_past(wal, {number for number, _ in local if number >= timeline}, position)
     if not segments:
@@ -140,7 +139,8 @@ def save(wal: str, root: str, local: History, remote: History, limit: int = MOST
     kept = segments[:max(0, make_room(root, size * len(segments), limit)) // size]
     for segment in kept:
         data_directory.sync(shutil.copy(segment.path, partial))
-    # pg_waldump reads one timeline. Checkpoints may have removed the segment with the fork.
+    # Count the commits after the fork. That is skipped if this server went on to a later timeline, as pg_waldump reads only one. If a
+    # checkpoint has removed the segment with the fork, counting starts at the first remaining segment.
     end = (kept or segments)[-1].start + size
     commits = count_commits(partial, timeline, max(position, segments[0].start), end) if timeline == local[-1][0] else None
     summary = contract.encode(contract.DivergedWalTag(path=target, timeline=timeline, fork_lsn=lsn_text(position), commits=commits,
@@ -155,7 +155,7 @@ def save(wal: str, root: str, local: History, remote: History, limit: int = MOST
 
 
 def tag(root: str) -> contract.DivergedWalTag | None:
-    """Describes the latest set to the operator, until somebody removes it."""
+    """Returns the summary of the most recently saved WAL for the operator, or None if there is none."""
     try:
         return contract.load(contract.DivergedWalTag, os.path.join(saved_sets(root)[-1], SUMMARY))
     except (IndexError, OSError, ValueError):
@@ -174,7 +174,8 @@ def remote_history(postgresql: Any, address: dict[str, Any]) -> History:
 
 
 def guard(rewind_class: Any, data: str, root: str) -> None:
-    """Saves diverged WAL before a rewind. If the new primary does not answer, the exception makes Patroni try again later."""
+    """Patches Patroni to save the diverged WAL before it runs pg_rewind. If the new primary does not answer, remote_history() raises an
+    exception, and Patroni tries again later."""
     wal = os.path.join(data, "pg_wal")
 
     def save_and_rewind(pg_rewind: Method, rewind: Any, address: dict[str, Any]) -> Any:
@@ -183,7 +184,7 @@ def guard(rewind_class: Any, data: str, root: str) -> None:
         remote = remote_history(rewind._postgresql, address)
         try:
             save(wal, root, local_history(wal, timeline), remote)
-        except OSError:  # a member on a full disk has to become a standby again all the same
+        except OSError:  # even with a full disk, the rewind has to go ahead
             logger.exception("could not save the WAL past the fork")
         return pg_rewind(rewind, address)
 

@@ -1,6 +1,6 @@
-"""What a member does because the spec asks for it: certificates, logins, WAL archiving, declared objects, disk usage, imports,
-shards, the guard of a migration. The operator stores these settings in Patroni's dynamic configuration, so every member has them, also
-while the operator is down. Results are tags."""
+"""The background tasks (duties) of a database pod: certificates, logins, WAL archiving, the spec's databases and roles, disk usage,
+imports, shards and migration checks. The operator stores their settings in Patroni's dynamic configuration, so every pod has them even
+while the operator is down. The tasks report their results as Patroni tags."""
 import dataclasses
 import functools
 import logging
@@ -34,7 +34,7 @@ CERTIFICATES_EVERY_SECONDS = 10
 OBJECTS_EVERY_SECONDS = 60
 OBJECTS_RETRY_SECONDS = 3
 REMOVED_ROLES_EVERY_SECONDS = 3
-USAGE_STEP = 1.02  # a tag is an annotation, so it must not change with every write
+USAGE_STEP = 1.02  # disk usage is reported in steps of 2%, because each change rewrites a pod annotation
 
 logger = logging.getLogger(__name__)
 
@@ -49,18 +49,18 @@ def is_primary(ha: Any) -> bool:
 
 
 def keeps_wal(ha: Any) -> bool:
-    """Whether the spec has `whenStalled: KeepWAL`."""
+    """Whether the primary keeps all WAL while it cannot archive, as the spec's `whenStalled: KeepWAL` demands."""
     settings = settings_of(ha)
     return bool(settings.archive) and settings.most_waiting_mib is None
 
 
 def sharding_of(ha: Any) -> contract.Sharding | None:
-    """Only cluster 0 has these settings, and only its primary acts on them."""
+    """Returns the sharding settings if this pod is the primary of database cluster 0, which coordinates the shards, and otherwise None."""
     return settings_of(ha).sharding if is_primary(ha) else None
 
 
 def instance_of(ha: Any) -> str | None:
-    """Returns the UID of the Endpoints that hold the dynamic configuration. It changes whenever the namespace is restored."""
+    """Returns the UID of the Endpoints with Patroni's dynamic configuration. A restore of the namespace changes the UID."""
     endpoints = ha.dcs._kinds.get(ha.dcs.config_path)
     return str(endpoints.metadata.uid) if endpoints else None
 
@@ -122,7 +122,8 @@ class Duties:
     def tags(self) -> list[contract.Tags]:
         mover = self._shared_tables.report(self._coordinator.tag) if self._coordinator else None
         archive = self._archive and dataclasses.replace(self._archive, refuses_writes_since=self.write_stop.since())
-        # `restored` is read here, so that a primary is never seen without it. The operator would conclude that its data was not restored.
+        # `restored` is read from disk on each call, so that even the first tags after a restore have it. The operator takes a primary
+        # without this tag to mean that no restore happened.
         own = contract.Tags(tls=self._tls, archive=archive, backup_server=self._is_backup_server or None, used_mib=self._used_mib,
                             overridden=tuple(self._overridden) or None, objects=self._objects, restored=restore.record_in(self._data),
                             import_=self._importer.tag(), shards=self._follower.tag or mover, restoring=progress.current(),
@@ -163,7 +164,8 @@ class Duties:
             is_done = self._objects == contract.ObjectsTag(wanted.id)
             self._next_objects = time.monotonic() + (OBJECTS_EVERY_SECONDS if is_done else OBJECTS_RETRY_SECONDS)
 
-    # Settings without a protocol do not come from the operator. They must neither lock every role nor start the held jobs.
+    # `settings.protocol` is 0 while the operator's settings are missing. The next two tasks then play safe. The first locks no role, and
+    # the second does not re-enable the subscriptions and pg_cron jobs that a restore disabled.
     def shut_out_removed_roles(self, ha: Any, settings: contract.MemberSettings) -> None:
         server = ha.state_handler
         if settings.protocol and server.state == "running" and not server.bootstrapping and time.monotonic() >= self._next_removed_roles:
@@ -174,7 +176,7 @@ class Duties:
         self._held_jobs.follow(settings.hold_jobs or not settings.protocol, is_primary(ha))
 
     def find_rotation(self, ha: Any, _: contract.MemberSettings) -> None:
-        """Checks once whether the password was rotated. The operator sees a later rotation on the pods."""
+        """Checks once whether the application's database password was ever rotated. The operator detects later rotations from the pods."""
         if self._was_rotated is None and is_primary(ha):
             self._was_rotated = logins.was_rotated(login_check.BINDING, restore.record_in(self._data) is not None)
 
@@ -206,7 +208,8 @@ class Duties:
             self._shared_tables.follow(sharding_of(ha), self._coordinator.tag)
 
     def hold_poolers(self, ha: Any, forced_term: int) -> None:
-        """Tells the poolers to hold their clients. A pooler that misses this request finds the forced term by itself a second later."""
+        """Tells the poolers to pause their clients after a forced failover to this region, until shards/failover.py has repaired the shard
+        map. A pooler that misses the request notices the failover by itself a second later."""
         try:
             ask_all(list(self._find_poolers(ha)), "/forced", {"term": forced_term})
         except (OSError, contract.MissingKey) as error:
@@ -217,7 +220,7 @@ class Duties:
 
     @staticmethod
     def _pooler_selector(ha: Any) -> str:
-        if not (selector := settings_of(ha).poolers):  # an empty selector would match every pod, and the requests have a password
+        if not (selector := settings_of(ha).poolers):  # an empty selector matches every pod, and requests to poolers carry a password
             raise contract.MissingKey("`poolers` is missing in MemberSettings")
         return selector
 
@@ -257,7 +260,7 @@ class Duties:
         request._write_json_response(200, archiver.archived(self._data))
 
     def list_statements(self, request: Any) -> None:
-        """Answers POST /statements. It requires the password, because the statements may contain constants."""
+        """Answers POST /statements with the recorded SQL statements. It requires the password, because their constants may reveal data."""
         if not request.server.check_access(request):
             return
         request._read_json_content(body_is_optional=True)

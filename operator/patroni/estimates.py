@@ -1,8 +1,8 @@
-"""Describes how long work on all of the data takes. The rates are assumptions for a common cloud volume, which the texts state."""
+"""Builds the messages that estimate how long copying a database takes. Each states the assumed speeds, which are typical of cloud disks."""
 import math
 
 READ_MB_PER_SECOND = 125
-LOAD_MB_PER_SECOND = 20  # by logical replication, into tables that have their indexes
+LOAD_MB_PER_SECOND = 20  # the rate of logical replication into tables that already have their indexes
 
 
 def size_text(size: float) -> str:
@@ -21,7 +21,8 @@ def of_import(size: int) -> str:
 
 
 def of_split(heap: int, total: int, copied: int, shards: int) -> str:
-    """`heap` and `total` are the sharded tables' bytes without and with indexes. `copied` is the size of the tables in every shard."""
+    """Returns the estimate for splitting a database into shards. `heap` and `total` are the sharded tables' bytes without and with indexes.
+    `copied` is the size of the tables that are copied to every shard."""
     reads, written = 2 * shards + 1, total + shards * copied
     seconds = reads * heap / READ_MB_PER_SECOND / 1e6 + written / LOAD_MB_PER_SECOND / 1e6
     return (f"The split reads {size_text(heap)} {reads} times and loads {size_text(written)}, which takes about {duration_text(seconds)} "

@@ -1,7 +1,7 @@
 """python3 -m exporter postgres|pgbouncer|redis: the program of the sidecar `exporter`.
 
-The Prometheus community's exporter listens on loopback, and only its /metrics is passed on. Its other paths connect to an address
-that the caller chooses, with the exporter's login. It is restarted here, because a container that ends makes its pod not ready."""
+It runs the Prometheus community's exporter on loopback, and proxies only /metrics. Other paths would let a caller make the exporter send
+its credentials to any address. If the exporter exits, it is restarted here, because an ended container would make the pod unready."""
 import contextlib
 import http.client
 import http.server
@@ -18,12 +18,12 @@ PORT, OWN_PORT = 9187, 9188
 TIMEOUT_SECONDS = 20
 RESTART_AFTER_SECONDS = 5
 
-# Passwords come from the environment. PostgreSQL and PgBouncer admit this user on their Unix sockets.
+# Each exporter's arguments. They have no passwords: those come from the environment, and the Unix sockets used here need none.
 ARGUMENTS = {
     "postgres": ["--config.file=/dev/stdin", "--log.level=warn"],
     "pgbouncer": [f"--pgBouncer.connectionString=host={paths.WORK} port=5432 user=pgbouncer dbname=pgbouncer sslmode=disable",
                   "--log.level=warn"],
-    # The exporter's Redis login may only run INFO and PING.
+    # The exporter's Redis user may only run INFO and PING, so these options keep the exporter from sending other commands.
     "redis": ["--redis.addr=redis://127.0.0.1:6379", "--config-command=-", "--set-client-name=false",
               "--exclude-latency-histogram-metrics", "--disable-scrape-endpoint", "--log-level=warn"],
 }

@@ -1,5 +1,5 @@
-"""Finds extensions that are older than their image's. A new image replaces their libraries, but not their objects in a database. The
-member does not update them: an update can change results, and cannot be undone."""
+"""Finds installed extensions that are older than the version in the image. A new image replaces their libraries, but not their SQL objects.
+They are never updated automatically, because an update can change results and cannot be undone."""
 import re
 from typing import Any
 
@@ -14,7 +14,7 @@ def numbers_of(version: str) -> list[int]:
 
 
 def outdated(cursor: Any, database: str) -> list[str]:
-    """Returns a warning for each outdated extension. An older image causes none, because hardly any extension can be downgraded."""
+    """Returns a warning for each extension that is older than the image's version. Newer ones are ignored, as few can be downgraded."""
     return [f"the extension {name} in the database {database} has version {installed}, and the image has {default}. Read its release "
             f"notes, and once all members have that image, run `ALTER EXTENSION {name} UPDATE` there"
             for name, installed, default in sql.rows(cursor, DIFFERENT) if numbers_of(installed) < numbers_of(default)]

@@ -1,15 +1,16 @@
-"""How much room a member's volume has. The operator judges it, because only the operator knows the PVC and whether it will grow."""
+"""Measures the free space of a database pod's volume. The operator judges whether it is enough, as only it knows if the PVC will grow."""
 import os
 
 from . import contract
 
-# The free space is reported in steps, because a tag is an annotation and must not change with every write or WAL segment.
+# A new value is reported only if it differs by over a tenth and over 32 MiB, so that not every write updates the pod's annotation.
 STEP_SHARE = 10
 LEAST_STEP_MIB = 32
 
 
 def measure(volume: str) -> contract.VolumeTag:
-    """Returns the size and free space, without root's reserved blocks. If inodes are scarcer than bytes, their share counts."""
+    """Returns the size and free space in MiB, without root's reserved blocks. If only 5 % of the inodes are free, at most 5 % of the size
+    counts as free."""
     stats = os.statvfs(volume)
     size, free = stats.f_blocks - stats.f_bfree + stats.f_bavail, stats.f_bavail
     if stats.f_files:

@@ -1,6 +1,8 @@
-"""Keeps a planned stop of an asynchronous primary from losing commits. Patroni promotes only the standbys that its sync key
-names, but it accepts some lag, and in a switchover any lag. So a primary that stops cleanly leaves in that key only standbys
-that have all of its WAL. If there is none, the cluster waits for this member to return."""
+"""Prevents lost commits in a planned stop of a primary with asynchronous replication.
+
+Patroni keeps a list of the standbys that may be promoted, its "sync state". It promotes them even if they lag a little, and in a switchover
+with any lag. So a primary that stops cleanly changes the list to the standbys that have all of its WAL. If no standby has it all, the
+cluster waits for this pod to return."""
 import logging
 import threading
 from collections.abc import Callable
@@ -8,7 +10,7 @@ from typing import Any
 
 from .patching import Method, after_start, patch
 
-FENCE_SECONDS = 5  # for each update of the sync key around a forced stop
+FENCE_SECONDS = 5  # the timeout for each update of Patroni's sync state before and after a forced stop
 
 logger = logging.getLogger(__name__)
 
@@ -31,7 +33,7 @@ def keep_complete_successors(ha: Any, last_lsn: int, statuses_of: Callable[[list
     if cluster.sync.voters and set(cluster.sync.voters) <= set(complete):
         return
     name_successors(ha, cluster, complete)
-    if cluster.failover:  # every member would wait for a candidate that may no longer take over
+    if cluster.failover:  # cancel a pending switchover: its candidate may now be barred from promotion, and all pods would wait for it
         ha.dcs.manual_failover("", "", version=cluster.failover.version)
     if others and not complete:
         logger.warning("no standby has all WAL of this primary: none may take over until this member is back")
@@ -51,11 +53,12 @@ def within_deadline(step: Callable[[], None]) -> None:
 
 
 def guarded_fence(fence: Method, ha: Any) -> None:
-    """If the main thread does not act on SIGTERM in time, Patroni's ShutdownGuard stops PostgreSQL and lets the lock expire."""
+    """Wraps `fence`, which stops PostgreSQL by force when Patroni's main thread ignores SIGTERM for too long. The wrapper forbids all
+    promotions during the stop. If the stop was clean, it then allows the promotion of standbys that have all WAL."""
     def name_complete_standbys() -> None:
         _, last_lsn = ha.state_handler.latest_checkpoint_locations()  # None unless the stop was clean
         if last_lsn and ha.dcs.get_cluster().sync.leader_matches(ha.state_handler.name):
-            # The main thread may have closed the thread pool of fetch_nodes_statuses.
+            # Queries the standbys one by one, because the main thread may have closed the thread pool of fetch_nodes_statuses.
             keep_complete_successors(ha, last_lsn, lambda members: [ha.fetch_node_status(member) for member in members])
 
     applies = is_asynchronous(ha) and not ha.is_paused()
@@ -67,7 +70,7 @@ def guarded_fence(fence: Method, ha: Any) -> None:
 
 
 def guard(ha_class: Any) -> None:
-    """Installs the check. An error in it is logged and does not keep the server from stopping."""
+    """Patches Patroni so that a stopping primary checks which standbys have all WAL. Errors are logged and do not prevent the stop."""
     def guard_release(ha: Any) -> None:
         def guarded_release(release: Method, leader: Any, last_lsn: int | None = None) -> Any:
             try:
@@ -80,7 +83,7 @@ def guard(ha_class: Any) -> None:
         patch(ha.dcs, "delete_leader", guarded_release)
 
     def guarded_shutdown(shutdown: Method, ha: Any) -> None:
-        # Nobody renews the leader lock from here on, so it may expire before the standbys are checked.
+        # Forbid all promotions until the standbys' WAL has been checked, because the leader lock may expire before that check.
         try:
             if ha.is_leader() and is_asynchronous(ha):
                 name_successors(ha, ha.dcs.get_cluster(), [])

@@ -1,5 +1,5 @@
-"""Finds what keeps VACUUM from removing old rows: transactions, prepared transactions, slots and the feedback of standbys. It only
-names them, because a long transaction may be a dump that somebody waits for."""
+"""Finds what keeps VACUUM from removing old rows: transactions, prepared transactions, slots and the feedback of standbys. These holders
+are reported but never ended, because a long transaction may be a dump that somebody waits for."""
 import collections
 from typing import Any, NamedTuple
 
@@ -7,12 +7,13 @@ from . import contract, sql
 from .regions.state import SLOT as REGION_SLOT
 
 HELD_HOURS = 6
-LEAST_AGE = 100  # in a quiet database, a healthy logical slot stays a few transactions behind
+LEAST_AGE = 100  # the least age, in transactions, that is reported; a healthy logical slot stays a few behind
 NOTE_EVERY_SECONDS = 600
 
-# Each snapshot is as old as the oldest running transaction, so among equals the one that has held it longest is the cause. A transaction
-# without an ID may take a new snapshot for each statement, so only its last one is certain. A logical slot with a consumer
-# comes last, because an open transaction keeps it a little further back than itself.
+# Selects what holds VACUUM back, the likeliest cause first:
+# - The highest age comes first. An old transaction passes its age on to every later snapshot, so the earliest `held` time breaks ties.
+# - `held` is when the holding began. A transaction without an ID holds only a snapshot, which may be as new as its last statement.
+# - Active logical slots ('consumer') come last, because an open transaction makes such a slot look even older than that transaction.
 HOLDERS = """
     SELECT kind, name, database, age, coalesce(extract(epoch FROM now() - opened)::float8, 0),
            coalesce(extract(epoch FROM now() - held)::float8, 0), coalesce(is_ours, false) FROM (
@@ -46,10 +47,10 @@ class Holder(NamedTuple):
     kind: str
     name: str
     database: str | None
-    age: int  # in transactions
+    age: int  # the age, in transactions, of the oldest rows that this holder keeps from VACUUM
     open_seconds: float  # this field and the next are 0 for slots and standbys, for which PostgreSQL keeps no time
     held_seconds: float
-    is_ours: bool  # the copy of a shard or a rebuild of indexes, which the status reports as such
+    is_ours: bool  # true for the operator's own shard copy or index rebuild, which the status reports separately
 
     def remedy(self) -> str:
         return REMEDIES[self.kind].format(self.name, self.database)
@@ -60,7 +61,9 @@ def likeliest_first(cursor: Any) -> list[Holder]:
 
 
 class Watch:
-    """Samples the oldest running transaction now and then. A holder that needs rows from before a sample has held them since that time."""
+    """Reports a holder that has blocked VACUUM for HELD_HOURS. PostgreSQL gives a slot's or standby's age only in transactions, not in
+    time. So `_notes` regularly records the oldest running transaction ID. A holder that is older than the ID noted HELD_HOURS ago has
+    lasted at least that long."""
 
     def __init__(self) -> None:
         self._notes: collections.deque[tuple[float, str]] = collections.deque()
@@ -76,7 +79,7 @@ class Watch:
     def findings(self, now: float) -> list[contract.Finding]:
         with sql.superuser() as cursor:
             note = self._note_from_before(cursor, now)
-            cursor.execute("BEGIN")  # within a transaction, all ages count from the same ID
+            cursor.execute("BEGIN")  # within one transaction, age() counts from the same transaction ID
             noted_age = sql.rows(cursor, "SELECT age(%s::xid)", note)[0][0]
             holders = likeliest_first(cursor)
             cursor.execute("COMMIT")

@@ -22,7 +22,8 @@ Handler = Callable[[dict[str, Any]], tuple[int, Any]]
 
 
 class BoundedServer(http.server.ThreadingHTTPServer):
-    """A server with a thread for each connection. A limit for each client keeps one from locking out the kubelet's probes."""
+    """An HTTP server with a thread per connection. It limits connections per client, so that no client can lock out the kubelet's
+    probes."""
 
     def __init__(self, port: int, handler: type[http.server.BaseHTTPRequestHandler]) -> None:
         address = network.listen_address()
@@ -32,7 +33,7 @@ class BoundedServer(http.server.ThreadingHTTPServer):
         self._open: collections.Counter[str] = collections.Counter()
 
     def server_bind(self) -> None:
-        socketserver.TCPServer.server_bind(self)  # HTTPServer would also wait for DNS to name the address
+        socketserver.TCPServer.server_bind(self)  # skips HTTPServer's slow reverse DNS lookup of the address
 
     def verify_request(self, request: Any, client_address: Any) -> bool:
         with self._lock:
@@ -50,7 +51,7 @@ class BoundedServer(http.server.ThreadingHTTPServer):
 
 
 def authorization() -> str:
-    """Returns the Authorization header. The password has a second variable, because Patroni removes its own from the environment."""
+    """Returns the Authorization header. AGENT_PASSWORD repeats PATRONI_RESTAPI_PASSWORD, which Patroni removes from the environment."""
     return "Basic " + base64.b64encode(("operator:" + os.environ["AGENT_PASSWORD"]).encode()).decode()
 
 

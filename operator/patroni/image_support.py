@@ -1,4 +1,4 @@
-"""Keeps settings out of postgresql.conf with which this image could not start, and turns TLS on where it can."""
+"""Adapts postgresql.conf to the image: leaves out preloaded libraries that the image lacks, and turns TLS on if the image supports it."""
 import contextlib
 import functools
 import os
@@ -18,7 +18,7 @@ def has_tls() -> bool:
 
 
 def has_library(name: str) -> bool:
-    """Looks where Debian's packages and a build from source put the modules, relative to the programs."""
+    """Whether the image has this PostgreSQL module. It looks in the folders that Debian's packages and source builds use."""
     prefix = os.path.dirname(os.path.dirname(os.path.realpath(shutil.which("postgres") or "/")))
     folders = [os.path.join(prefix, "lib"), os.path.join(prefix, "lib", "postgresql")]
     if shutil.which("pg_config"):
@@ -27,7 +27,8 @@ def has_library(name: str) -> bool:
 
 
 def libraries_of_image(data: str) -> list[str]:
-    """Returns the libraries that the image preloads in initdb's postgresql.conf, which Patroni renames and overrides."""
+    """Returns the image's own `shared_preload_libraries`. initdb writes them to postgresql.conf, which Patroni renames to
+    postgresql.base.conf and overrides."""
     for name in ("postgresql.base.conf", "postgresql.conf"):
         with contextlib.suppress(FileNotFoundError), open(os.path.join(data, name), encoding="latin-1") as file:
             lists = re.findall(r"^\s*shared_preload_libraries\s*=\s*'([^']*)'", file.read(), re.MULTILINE)

@@ -1,5 +1,5 @@
-"""Logs in as the application does, with the values that its Secret has now, so that the status can report a binding that does
-not work. The result is one of a few fixed words: no error text, which might contain a secret, leaves the member."""
+"""Logs in to the database with the current values of the application's Secret, so that the status can report credentials that do not work.
+The result is a fixed word such as LoginFailed, because an error text might contain a secret."""
 import contextlib
 import os
 import re
@@ -15,7 +15,7 @@ TIMEOUT_SECONDS = 5
 TIMED_OUT = "LoginTimedOut"
 WORKS = "Works"
 NOT_CHECKED = "NotChecked"
-# PostgreSQL's errors at connection time reach libpq's callers only as text.
+# The error pattern for each result. Text has to be matched, because libpq gives no error code for a failed connection.
 PROBLEMS = {"DatabaseMissing": r'database ".*" does not exist',
             "LoginFailed": "password authentication failed|not permitted to log in|permission denied for database"
                            "|not currently accepting connections|pg_hba.conf",
@@ -24,7 +24,7 @@ PROBLEMS = {"DatabaseMissing": r'database ".*" does not exist',
 
 
 def classify(error: str) -> str:
-    """Maps a login error to a result. Other errors, such as a server's shutdown, say nothing about the binding."""
+    """Maps a login error to a result. Other errors, such as a shutdown, say nothing about the credentials and give NOT_CHECKED."""
     return next((problem for problem, pattern in PROBLEMS.items() if re.search(pattern, error)), NOT_CHECKED)
 
 
@@ -34,7 +34,7 @@ def binding_value(key: str) -> str:
 
 
 def query(connection: Any) -> str:
-    """Runs a query with a deadline. libpq's timeout ends with the login, and a hung server process ignores statement_timeout."""
+    """Runs a test query with its own timeout. libpq's timeout covers only the login, and a hung server ignores statement_timeout."""
     late = threading.Event()
     with socket.socket(fileno=os.dup(connection.fileno())) as same_socket:
         def give_up() -> None:
@@ -66,5 +66,5 @@ def check() -> str:
             return query(connection)
     except psycopg2.Error as error:
         return classify(str(error))
-    except (OSError, ValueError):  # a patch has removed the volume, or the Secret is not text
+    except (OSError, ValueError):  # a user's patch has removed the Secret's volume, or the Secret is not text
         return NOT_CHECKED

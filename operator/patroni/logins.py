@@ -1,6 +1,7 @@
-"""Keeps PostgreSQL's passwords in line with the Secrets. The application has two users, which take turns in a rotation
-(operator/cli/servers/rotation.h). `app` owns everything, and `app_b` acts as it. So does the poolers' own user, which never
-changes, because PgBouncer fails its clients when the session user under them does."""
+"""Keeps PostgreSQL's passwords equal to those in the Secrets.
+
+A password rotation (operator/cli/servers/rotation.h) alternates between the users `app`, which owns everything, and `app_b`, which acts as
+`app`. `app_pooler` also acts as `app`. It is never rotated, because PgBouncer's clients get errors when their session user changes."""
 import base64
 import contextlib
 import dataclasses
@@ -23,9 +24,9 @@ from .pooler import reset
 OWNER, SECOND, POOLER = "app", "app_b", "app_pooler"
 OWN_USERS = {"replicator": "REPLICATION_PASSWORD", "rewind": "REWIND_PASSWORD"}
 MOVER = "scalableapp-mover"
-MIGRATION = "app-migration"  # the role of a guarded migration; no role of the spec can have a hyphen
+MIGRATION = "app-migration"  # the role that runs schema migrations; roles in the spec cannot clash with a name that has a hyphen
 EVERY_SECONDS = 3
-MOST_ITERATIONS = 65536  # PostgreSQL uses 4,096, but a user may store any verifier as their own
+MOST_ITERATIONS = 65536  # the most SCRAM iterations that matches() computes; the default is 4,096, but a user can store any count
 
 logger = logging.getLogger(__name__)
 
@@ -33,12 +34,13 @@ logger = logging.getLogger(__name__)
 @dataclasses.dataclass(frozen=True)
 class Binding:
     user: str
-    passwords: dict[str, str] = dataclasses.field(repr=False)  # for every user that may log in
+    passwords: dict[str, str] = dataclasses.field(repr=False)  # the password of each user that may log in
     step: str  # the step of the rotation in progress; empty if there is none
 
 
 def read(mount: str) -> Binding:
-    """Reads the binding. The Secret may change between two reads, so the key `rotation` is read first and its pairs take precedence."""
+    """Reads the credentials from the mounted Secret. During a rotation, the files `username` and `password` can change between two reads
+    and then not match. The file `rotation` has each user together with its password, so its passwords take precedence."""
     step, *lines = (paths.secret(mount, "rotation") or "").split("\n")
     passwords = {user: password for user, _, password in (line.partition(" ") for line in lines)}
     user = paths.secret(mount, "username") or ""
@@ -51,12 +53,14 @@ def poolers_password() -> str:
 
 
 def replication_password() -> str:
-    """Returns the replication password; with regions, that of the first region. Only Patroni's own process has the variable."""
+    """Returns the replication password. With two regions, it is the shared one in the Secret mounted as `regions`. The environment variable
+    is only a fallback, because outside Patroni's own process it still has this region's original password."""
     return paths.secret("regions", "replication") or os.environ["REPLICATION_PASSWORD"]
 
 
 def movers_password() -> str:
-    """Returns the password of all the mover's logins (mover/access.py). Only members can derive it, and all clusters share it."""
+    """Returns the password of the roles that move data (mover/access.py). It is derived from the replication password, which only database
+    pods have. All the application's PostgreSQL clusters share it."""
     return hmac.new(replication_password().encode(), MOVER.encode(), "sha256").hexdigest()
 
 
@@ -67,7 +71,7 @@ def report_applied(binding: Binding) -> None:
 
 @functools.lru_cache(maxsize=256)
 def matches(verifier: str | None, password: str) -> bool:
-    """Compares with a SCRAM verifier (RFC 5802), which needs no login attempt and also works on a standby."""
+    """Whether the password matches a SCRAM verifier (RFC 5802). This needs no login attempt, and also works on a standby."""
     found = re.fullmatch(r"SCRAM-SHA-256\$([0-9]{1,5}):(.{1,128})\$(.{1,128}):.+", verifier or "")
     if not found or not 0 < int(found[1]) <= MOST_ITERATIONS:
         return False
@@ -80,13 +84,14 @@ def matches(verifier: str | None, password: str) -> bool:
 
 
 def copy_settings(cursor: Any, user: str, owner: str = OWNER, further: Iterable[str] = ()) -> None:
-    """Copies the owner's settings, which roles do not inherit. It writes to the catalog, because ALTER ROLE would quote a list again."""
+    """Copies `owner`'s role settings to `user`, because a role does not inherit settings. It writes to the catalog directly, because ALTER
+    ROLE would quote list values, such as a search_path, a second time."""
     def settings_of(role: str) -> dict[int, list[str]]:
         return dict(sql.rows(cursor, "SELECT setdatabase, setconfig FROM pg_db_role_setting WHERE setrole = quote_ident(%s)::regrole",
                              role))
 
     wanted = settings_of(owner)
-    wanted[0] = [*wanted.get(0, ()), "role=" + owner, *further]  # 0: in every database
+    wanted[0] = [*wanted.get(0, ()), "role=" + owner, *further]  # the database OID 0 means every database
     if settings_of(user) != wanted:
         cursor.execute("BEGIN; DELETE FROM pg_db_role_setting WHERE setrole = quote_ident(%s)::regrole", (user,))
         for database, settings in wanted.items():
@@ -95,7 +100,8 @@ def copy_settings(cursor: Any, user: str, owner: str = OWNER, further: Iterable[
 
 
 def keep_movers_passwords(cursor: Any) -> None:
-    """Resets changed mover passwords. The application's code runs in those sessions, and could gain a login that outlives a rotation."""
+    """Resets any changed password of the roles that move data. While these roles write rows, functions written by the application run with
+    their identity. Such a function could set the role's password in order to log in as that role later."""
     for user, verifier in sql.rows(cursor, "SELECT rolname, rolpassword FROM pg_authid WHERE NOT rolsuper AND "
                                            "shobj_description(oid, 'pg_authid') = %s", MOVER):
         if not matches(verifier, movers_password()):
@@ -103,7 +109,8 @@ def keep_movers_passwords(cursor: Any) -> None:
 
 
 def hand_over_objects(cursor: Any, user: str, owner: str = OWNER) -> None:
-    """Gives the user's objects to the owner. After SET ROLE NONE, a session creates objects that the other users cannot reach."""
+    """Reassigns `user`'s objects to `owner`. A session of `user` normally acts as `owner`. After SET ROLE NONE, however, the objects that
+    it creates belong to `user`, and the application's other users cannot use them."""
     for database, in sql.rows(cursor, "SELECT DISTINCT datname FROM pg_shdepend JOIN pg_database d ON d.oid = dbid "
                                       "WHERE refobjid = %s::regrole AND deptype = 'o' AND classid <> 'pg_default_acl'::regclass", user):
         with contextlib.suppress(errors.LockNotAvailable), sql.superuser(database) as inside:
@@ -111,7 +118,8 @@ def hand_over_objects(cursor: Any, user: str, owner: str = OWNER) -> None:
 
 
 def bring_in_line(binding: Binding, is_primary: bool) -> bool:
-    """Applies the Secret's logins. Returns True if the server accepts them and no former one. Other users are never touched."""
+    """Sets the passwords of the roles that the operator manages, and ignores other users in the Secret. Returns whether the server accepts
+    the current passwords and rejects the former ones. On a standby, it only checks."""
     ours = {user: password for user, password in binding.passwords.items() if user in (OWNER, SECOND) and password}
     wanted = {**{user: os.environ[variable] for user, variable in OWN_USERS.items() if os.environ.get(variable)},
               POOLER: poolers_password(), **ours}
@@ -141,14 +149,15 @@ def bring_in_line(binding: Binding, is_primary: bool) -> bool:
 
 
 def was_rotated(mount: str, is_restored: bool) -> bool:
-    """Whether the password was ever rotated. Only a rotation creates the second user, but restored data may have its source's."""
+    """Whether the application's password was ever rotated. Only a rotation creates the role `app_b`, so that role is the evidence. In a
+    restored database the role may come from the backup, so only the user in the Secret counts there."""
     with sql.superuser() as cursor:
         return read(mount).user == SECOND or (not is_restored and bool(sql.rows(cursor, "SELECT FROM pg_roles WHERE rolname = %s", SECOND)))
 
 
 def guard(postgresql: Any) -> None:
-    """Lets Patroni read the timeline even if the replication user's password is wrong. Patroni promotes only a member whose timeline it
-    knows, so data with another password would never get the primary that corrects it."""
+    """Patches Patroni so that it can read a standby's timeline even if the replication password is wrong. Without the timeline, Patroni
+    would not promote the standby, and without a primary the password could never be corrected."""
     def timeline(ask: Method, server: Any) -> Any:
         if (found := ask(server)) is not None:
             return found
@@ -169,7 +178,7 @@ class Follower:
         self._next = 0.0
 
     def follow(self, is_primary: bool, now: float) -> None:
-        """Keeps the logins current. A standby has nothing to correct, so it checks only when the Secret changes."""
+        """Applies the Secret's passwords. A standby cannot correct a password, so it checks only when the Secret changes."""
         binding = read(self._mount)
         if binding == self._applied and (now < self._next or not is_primary):
             return

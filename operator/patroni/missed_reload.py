@@ -1,5 +1,5 @@
-"""Repeats a reload that Patroni drops. It writes a changed configuration only if PostgreSQL is running at that moment and answers
-a query. A change that arrives while the server starts would otherwise wait for the next restart, and nothing would report it."""
+"""Repeats a configuration reload that Patroni drops. Patroni writes a changed configuration only if PostgreSQL answers a query at that
+moment. A change that arrives while the server starts would otherwise silently wait for the next restart."""
 import logging
 from typing import Any
 
@@ -18,7 +18,7 @@ def guard(ha_class: Any, config_handler: Any) -> None:
     def guarded_reload(reload_config: Method, handler: Any, config: Any, sighup: bool = False) -> None:
         nonlocal missed
         running = can_reload(handler._postgresql)
-        # With sighup, Patroni writes the files even if the configuration equals the last one that it was given.
+        # `force` acts as a SIGHUP, which makes Patroni write PostgreSQL's configuration files even if it sees no change.
         force, missed = running and missed is not None, config
         reload_config(handler, config, sighup or force)
         if running or str(handler._postgresql.state) == "stopped":  # a stopped server writes the files when it starts

@@ -1,4 +1,4 @@
-"""Addresses, and whether a server can be reached."""
+"""Helpers that choose and resolve network addresses, and test whether a server can be reached."""
 import contextlib
 import socket
 import time
@@ -9,7 +9,7 @@ LONGEST_WAIT_SECONDS = 30
 
 
 def listen_address() -> str:
-    """Returns the address to listen on. A socket on :: also accepts IPv4, but a kernel may lack IPv6."""
+    """Returns the address to listen on. The default is "::", which accepts IPv4 too, or "0.0.0.0" if the kernel lacks IPv6."""
     return paths.LISTEN or ("::" if socket.has_dualstack_ipv6() else "0.0.0.0")
 
 
@@ -22,8 +22,8 @@ def is_in_cluster(host: str) -> bool:
 
 
 def await_server(host: str, port: int) -> bool:
-    """Waits until the server accepts a connection, because some network plugins (as in k3s) admit a new pod to a NetworkPolicy only after
-    seconds. Raises nothing, so that the real request can report what is wrong."""
+    """Waits until the server accepts a connection, because some network plugins (as in k3s) block a new pod for seconds before they apply
+    the NetworkPolicy that allows it. Returns False on timeout, so that the caller's own request can report the error."""
     deadline = time.monotonic() + LONGEST_WAIT_SECONDS
     while time.monotonic() < deadline:
         with contextlib.suppress(OSError), socket.create_connection((host, port), timeout=2):
@@ -33,7 +33,8 @@ def await_server(host: str, port: int) -> bool:
 
 
 def postgres_answers(host: str, port: int, seconds: float) -> bool:
-    """Whether the server starts a process for a new connection. That needs no slot and no lock, and is not logged."""
+    """Whether PostgreSQL still handles new connections. The test connects, sends nothing, and waits for the server to close the connection.
+    This needs no connection slot or lock, and is not logged."""
     with contextlib.suppress(OSError), socket.create_connection((host, port), timeout=seconds) as connection:
         connection.shutdown(socket.SHUT_WR)
         connection.recv(1)

@@ -1,4 +1,4 @@
-"""Checks a volume as the kubelet or a CSI driver hands it over, before anything is changed in it."""
+"""Checks the owner and permissions of a newly mounted volume, before a server changes anything in it."""
 import contextlib
 import os
 import stat
@@ -16,7 +16,7 @@ def require_owner(path: str, field: str) -> None:
 
 
 def require_access(path: str, field: str) -> None:
-    """Ensures access to the path, for servers that need not own it. NFS may show another owner and still allow writes."""
+    """Makes the path readable and writable, or fails. Another owner is fine if access works, as it may on NFS."""
     if os.path.exists(path) and not os.access(path, os.R_OK | os.W_OK | os.X_OK):
         require_owner(path, field)
         os.chmod(path, os.stat(path).st_mode | stat.S_IRWXU)

@@ -1,4 +1,4 @@
-"""Lets a member set PostgreSQL parameters of its own for a while, above those of Patroni's configuration."""
+"""Lets one database pod temporarily override PostgreSQL parameters of Patroni's configuration."""
 import logging
 from collections.abc import Callable
 from typing import Any
@@ -9,7 +9,8 @@ logger = logging.getLogger(__name__)
 
 
 def install(ha_class: Any, config_handler: Any, *sources: Callable[[], dict[str, str]]) -> None:
-    """Applies the overrides in Patroni's loop, which is the only thread that may write the configuration of a running server."""
+    """Patches Patroni to add the parameters that `sources` return to postgresql.conf. Changes are applied in Patroni's main loop, which is
+    the only thread that may write the configuration of a running server."""
     written: dict[str, str] = {}
 
     def wanted() -> dict[str, str]:

@@ -1,8 +1,8 @@
-"""The only way to change Patroni. Assigning to a name that Patroni has dropped would succeed and do nothing, so each name is
-checked first. wiring.py has the order in which they are called.
+"""Helpers for all monkey patches of Patroni. They check that a method exists before they replace it, because patching a method that Patroni
+has dropped would succeed and do nothing. wiring.py sets the order of the patches.
 
-python3 -m scalableapp.patching FILE: fails if the source of a method differs from its digest in FILE. The build runs this check,
-because the finished bundle has no sources."""
+`python3 -m scalableapp.patching FILE` fails if the source of a patched method no longer has the hash that FILE records. This check runs
+during the build, because the packaged program has no source files."""
 import ast
 import functools
 import hashlib
@@ -19,7 +19,7 @@ installed: list[tuple[Any, str]] = []  # the patched names, in order of installa
 
 
 class PatchError(Exception):
-    """This version of Patroni is not the one that the bundle was written for."""
+    """This version of Patroni is not the one that the patches were written for."""
 
 
 def _name_of(owner: Any) -> str:
@@ -58,7 +58,7 @@ def after_start(ha_class: Any, start: Callable[[Any], None]) -> None:
 
 
 def source_digest(method: str) -> str:
-    """Returns the digest of the source of MODULE.CLASS.METHOD with its decorators, or `missing` if no base class defines it."""
+    """Returns a hash of the source of `method` (MODULE.CLASS.METHOD) and its decorators, or "missing" if there is no such method."""
     owner, _, name = method.rpartition(".")
     defining = next((base for base in pkgutil.resolve_name(owner).__mro__ if name in vars(base)), None)
     source = inspect.getsource(defining) if defining else ""

@@ -1,4 +1,4 @@
-"""Where the bundle's programs find their inputs. The variables let tests run several of them on one machine."""
+"""The paths that this package's programs use. Environment variables override them, so that tests can run several pods on one machine."""
 import os
 import sys
 import threading

@@ -1,6 +1,7 @@
-"""Keeps replication connections open through a few seconds of lost packets while replay is behind. PostgreSQL reconnects a standby
-only after it has replayed all the WAL that it has. With `durability: Synchronous` and no standby that is current, commits would wait
-for that whole replay."""
+"""Lengthens the replication timeouts while a standby's WAL replay is behind, so that a few seconds of lost packets do not disconnect it.
+
+A disconnected standby reconnects only after it has replayed all the WAL that it has. With `durability: Synchronous` and no other standby
+that is up to date, commits would wait for that whole replay."""
 import logging
 import time
 from collections.abc import Callable
@@ -13,13 +14,13 @@ from .primary_health import PATIENT_SENDER_SECONDS, SENDER_TIMEOUT_SECONDS
 
 PARAMETERS = ("wal_sender_timeout", "wal_receiver_timeout")
 USUAL, PATIENT = f"{SENDER_TIMEOUT_SECONDS}s", f"{PATIENT_SENDER_SECONDS}s"
-PATIENT_KEPT_SECONDS = 30  # so that a lag which comes and goes causes few reloads
+PATIENT_KEPT_SECONDS = 30  # how long the longer timeouts stay after a lag, so that a recurring lag causes few reloads
 
 logger = logging.getLogger(__name__)
 
 
 def set_timeouts(server: Any, is_patient: bool) -> None:
-    """Sets the timeouts the way Patroni sets synchronous_standby_names. A non-default value, such as an import's, is left alone."""
+    """Sets the replication timeouts in postgresql.conf and reloads. A timeout with a non-default configured value is left alone."""
     running, configured = server.config._server_parameters, server.config.get("parameters", {})
     wanted = {name: PATIENT if is_patient else USUAL for name in PARAMETERS if configured.get(name) == USUAL}
     if any(running.get(name) != value for name, value in wanted.items()):
@@ -30,7 +31,7 @@ def set_timeouts(server: Any, is_patient: bool) -> None:
 
 
 def install(ha_class: Any, replay_is_behind: Callable[[], bool]) -> None:
-    """Adjusts the timeouts in Patroni's loop, which is the only thread that may write the configuration."""
+    """Patches Patroni's main loop to adjust the timeouts, because only that thread may write PostgreSQL's configuration."""
     patient_until = 0.0
 
     def run_cycle_and_follow(run_cycle: Method, ha: Any) -> Any:

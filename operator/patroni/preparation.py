@@ -1,6 +1,6 @@
-"""Does the work that grows with the data before a switchover or a restart, while clients are still served: the checkpoint, and the
-successor's replay. Every planned change comes through Patroni's API, from the operator or from the preStop hook, so a drain is covered
-even while the operator is down."""
+"""Prepares a switchover or a restart while clients are still served, so that the downtime does not grow with the data. It runs a checkpoint
+and, for a switchover, waits for the next primary to replay its WAL. This happens inside Patroni's API, which both the operator and the
+preStop hook call, so a node drain is prepared even while the operator is down."""
 import contextlib
 import logging
 import math
@@ -17,31 +17,31 @@ from . import contract, primary_watch, sql
 from .patching import Method, patch
 from .primary_health import REPLAY_SLACK_BYTES, Sample
 
-CHECKPOINT, REPLAY, REPLAY_TOO_SLOW = "Checkpoint", "Replay", "ReplayTooSlow"  # values of the tag `preparing`
+CHECKPOINT, REPLAY, REPLAY_TOO_SLOW = "Checkpoint", "Replay", "ReplayTooSlow"  # values of the Patroni tag `preparing`
 
 POLL_SECONDS = 0.05
-SHORT_ROUND_SECONDS = 1.5  # a round this short is the last, because the pause has less left to do than that round had
-SHRINKING = 0.8  # a further round follows one that took at most this share of its predecessor's time
-TOLERATED_REPLAY_SECONDS = 5  # a longer replay is never left to the pause, even if the rounds get no shorter
-REPORT_SECONDS = 2  # each change of a tag causes a reconcile
-CHECKPOINT_SILENCE_SECONDS = 120  # one fsync can take a minute
-REPLAY_PATIENCE_SECONDS = 40  # a query on the standby may hold replay up for 30 s
-SWAP_SECONDS = 5  # while Patroni appoints another synchronous standby, there is none
-REFUSAL_SECONDS = 15  # long enough for the operator's poll to see it
-LONGEST_SECONDS = 3300  # the operator waits for an hour
-HANDOVER_SECONDS = 45  # the part of the grace period reserved for open transactions and for the shutdown with its timeouts
-# The kubelet also stops a pod that is not deleted, as at a node's shutdown. Its deadline is then unknown.
+SHORT_ROUND_SECONDS = 1.5  # the checkpoint and the wait for replay repeat in rounds, until a round is this short
+SHRINKING = 0.8  # the rounds also end once one takes more than this fraction of the previous round's time
+TOLERATED_REPLAY_SECONDS = 5  # a longer wait for replay always causes another round, even if the rounds get no shorter
+REPORT_SECONDS = 2  # the tag `preparing` is set only after this time, because each change of it causes a reconcile
+CHECKPOINT_SILENCE_SECONDS = 120  # how long the checkpointer may be inactive before the preparation gives up; one fsync can take a minute
+REPLAY_PATIENCE_SECONDS = 40  # how long the replay backlog may fail to shrink; a query on the standby can block replay for 30 s
+SWAP_SECONDS = 5  # how long to wait if there is no synchronous standby, as happens briefly while Patroni gives that role to another standby
+REFUSAL_SECONDS = 15  # how long the tag `preparing` shows a refused switchover, so that the operator's poll sees it
+LONGEST_SECONDS = 3300  # the time limit of a preparation; the operator's request times out after one hour
+HANDOVER_SECONDS = 45  # the end of the pod's grace period that is kept free for open transactions and PostgreSQL's shutdown
+# The time limit of a preparation if the kubelet stops a pod that was not deleted, as at a node's shutdown. No grace period is known then.
 UNKNOWN_GRACE_SECONDS = 5
 
 logger = logging.getLogger(__name__)
 
 
 class GiveUp(Exception):
-    """The change goes ahead with what is left of the backlog. The text says why."""
+    """Ends the preparation early, so that the switchover or restart goes ahead. The message says why."""
 
 
 class ReplayTooSlow(Exception):
-    """The successor's backlog does not shrink."""
+    """The standby that would become the primary does not reduce its backlog of WAL to replay."""
 
 
 class ReplayBacklog:
@@ -56,7 +56,7 @@ class ReplayBacklog:
 
 
 def checkpointer_activity(server: Any) -> Any:
-    """A value that changes while the checkpointer works. It reads no table, so a full or hanging server cannot block it."""
+    """Returns a value that changes while the checkpointer works. It uses no SQL, as the server may hang or have no free connection."""
     with contextlib.suppress(psutil.Error):
         postmaster = server.is_running()
         for child in postmaster.children() if postmaster else ():
@@ -66,7 +66,7 @@ def checkpointer_activity(server: Any) -> Any:
 
 
 def grace_period_of(ha: Any) -> int | None:
-    """Returns the grace period of this pod's deletion, if any. That of an eviction can be shorter than the pod's own."""
+    """Returns this pod's grace period if the pod is being deleted. An eviction can set a shorter one than the pod's spec has."""
     pod = ha.dcs._pods.get(ha.state_handler.name)
     return pod and pod.metadata.deletion_grace_period_seconds or None
 
@@ -97,7 +97,7 @@ class Preparation:
         return contract.Tags(preparing=self._step if now - self._began >= REPORT_SECONDS else None)
 
     def _deadline(self, ha: Any) -> float:
-        """Returns when the preparation must end. The pod can also be deleted during a preparation, which shortens the time."""
+        """Returns when the preparation must end. If the pod is deleted, even during the preparation, its grace period sets the deadline."""
         if not (grace := grace_period_of(ha)):
             return min(self._stop_by, self._began + LONGEST_SECONDS)
         self._terminating_since = self._terminating_since or time.monotonic()
@@ -125,15 +125,16 @@ class Preparation:
                 raise GiveUp("the checkpoint does not advance")
 
     def _needed_replays(self, ha: Any, sample: Sample) -> list[int]:
-        """The positions of the standbys that writes will wait for. If this member does not return at once, synchronous commits also
-        need a second one, and a standby follows a new primary only after it has replayed what it has."""
+        """Returns the WAL replay positions of the standbys that a switchover must wait for. Normally that is only the synchronous standby,
+        which becomes the primary. In strict synchronous mode, the new primary then needs another standby to confirm its commits. If this
+        pod is stopping, it cannot be that standby, so the other standby that has replayed the most must catch up too."""
         successors = [sender.replayed for name, sender in sample.senders.items() if ha.cluster.sync.matches(name)]
         if len(successors) != 1 or self._stop_by == math.inf or not global_config.is_synchronous_mode_strict:
             return successors
         return successors + sorted(sender.replayed for name, sender in sample.senders.items() if not ha.cluster.sync.matches(name))[-1:]
 
     def _await_replay(self, ha: Any, backlog: ReplayBacklog) -> None:
-        """Waits until the successor has replayed what is written now. Patroni itself refuses a switchover without a successor."""
+        """Waits until the synchronous standby has replayed the current WAL. Without such a standby it returns, as no switchover follows."""
         target, seen_at = primary_watch.take_sample(ha).flushed, -math.inf
         while True:
             now, sample = time.monotonic(), primary_watch.take_sample(ha)
@@ -149,7 +150,7 @@ class Preparation:
             time.sleep(POLL_SECONDS if now - self._began < REPORT_SECONDS else 10 * POLL_SECONDS)
 
     def _reduce_backlogs(self, ha: Any, has_successor: bool) -> None:
-        """Checkpoints and awaits the replay in rounds. Clients add to both backlogs meanwhile, so only a short round is enough."""
+        """Runs a checkpoint and waits for replay. Clients write more meanwhile, so this repeats until a round is short."""
         previous, backlog = math.inf, ReplayBacklog()
         while True:
             began = time.monotonic()
@@ -167,7 +168,7 @@ class Preparation:
             previous = seconds
 
     def prepare(self, ha: Any, has_successor: bool, is_stopping: bool) -> bool:
-        """Prepares a planned change. Returns False to refuse it, which never happens if the pod is stopping anyway."""
+        """Prepares a switchover or a restart, and returns whether it may go ahead. If the pod is stopping, the result is always True."""
         self._began = time.monotonic()
         self._stop_by = self._began + UNKNOWN_GRACE_SECONDS if is_stopping else math.inf
         if has_successor and self._began < self._refused_until and not is_stopping and not self._watch.has_fault():
@@ -191,7 +192,7 @@ class Preparation:
             if not applies(ha):
                 handler(request)
             elif request.server.check_access(request):
-                if not self.changing.acquire(blocking=False):  # callers repeat a request that takes long
+                if not self.changing.acquire(blocking=False):  # a caller has repeated its slow request, or sent another
                     request.write_response(409, "another planned change is in progress")
                     return
                 try:
@@ -208,7 +209,7 @@ def install(postgresql_class: Any, api_class: Any, watch: primary_watch.Watch) -
     preparation = Preparation(watch)
 
     def stop_without_checkpoint(stop: Method, server: Any, *arguments: Any, **options: Any) -> Any:
-        """Skips Patroni's own checkpoint, which has no deadline and would repeat the last round."""
+        """Stops PostgreSQL. After a preparation's checkpoint, it skips Patroni's own checkpoint, which has no timeout."""
         return stop(server, *arguments, **{**options, **({"checkpoint": False} if preparation.changing.locked() else {})})
 
     patch(api_class, "do_POST_switchover", preparation.before(lambda ha: ha.is_leader() and ha.cluster.sync.voters, is_switchover=True))

@@ -1,4 +1,4 @@
-"""Judges a primary and its synchronous standby by what the primary's statistics show. No check writes, so an idle database stays
+"""Detects a faulty primary or a slow synchronous standby from the primary's statistics. The checks write nothing, so an idle database stays
 idle. primary_watch.py takes the samples and acts on the results."""
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
@@ -6,27 +6,31 @@ from dataclasses import dataclass
 COMMITS_STALLED = "CommitsStalled"
 CONNECTIONS_HANG = "ConnectionsHang"
 ISOLATED = "PrimaryIsolated"
-# How long each sign must last until it is reported, and until the primary steps down. The last two signs appear only after timeouts.
+# For each fault: (seconds until it is reported, seconds until the primary steps down). CONNECTIONS_HANG and ISOLATED have shorter limits,
+# because a timeout has already passed by the time they are noticed.
 LIMITS = {COMMITS_STALLED: (8, 15), CONNECTIONS_HANG: (4, 10), ISOLATED: (1, 7)}
 
-# A longer gap between two samples means that this process got no CPU. The server may have got none either.
+# The most that one sample adds to a fault's duration. In a longer gap between samples, this process got no CPU. PostgreSQL may have had
+# none either, so the gap does not prove a fault.
 LONGEST_STEP_SECONDS = 1.5
-HEARD_SECONDS = 2  # a standby replies every second
+HEARD_SECONDS = 2  # a standby counts as answering for this long after a reply; it replies every second
 SENDER_TIMEOUT_SECONDS = 5  # wal_sender_timeout
-PATIENT_SENDER_SECONDS = 20  # the timeout while every standby's replay is behind (patient_streams.py)
+PATIENT_SENDER_SECONDS = 20  # wal_sender_timeout while every standby's replay is behind (patient_streams.py)
 SLOW_SECONDS = 8
-SLOW_DECAY = 0.25  # a standby that trails for less than a fifth of the time never becomes slow
+# A standby counts as slow once it has accumulated SLOW_SECONDS of delaying commits. Each second without a delay subtracts SLOW_DECAY
+# seconds, so a standby that delays commits less than a fifth of the time never counts as slow.
+SLOW_DECAY = 0.25
 AVOID_SECONDS = 60
-# A position in the middle of a record cannot be replayed until the rest of the record is written.
+# A standby's replay may be this far behind and still count as caught up, because a partly written WAL record cannot be replayed yet.
 REPLAY_SLACK_BYTES = 1 << 20
-REPLAY_BEHIND_SECONDS = 3  # a standby reports its replay once a second
+REPLAY_BEHIND_SECONDS = 3  # the least lag that counts as behind; a standby reports its position only once a second
 REPLAY_SWAP_SECONDS = 10
 
 
 @dataclass(frozen=True)
 class Sender:
-    flushed: int  # the position that the standby has flushed
-    replied: str | None  # the last reply's time by the standby's clock, so only a change counts
+    flushed: int  # the WAL position that the standby has flushed
+    replied: str | None  # the last reply's time; it is from the standby's clock, so it is only checked for changes
     is_synchronous: bool
     replayed: int
 
@@ -35,17 +39,18 @@ class Sender:
 class Sample:
     written: int
     flushed: int
-    waiting_for_wal: int  # the number of waiting processes
+    waiting_for_wal: int  # the number of processes that wait for WAL to be written
     waiting_for_standby: int
-    newest_session: float  # the start time of the newest session
+    newest_session: float
     commits_wait: bool
-    senders: Mapping[str, Sender]  # by the name of the member that each streams to
+    senders: Mapping[str, Sender]  # the WAL senders, by the name of their standby
     senders_are_patient: bool = False  # wal_sender_timeout is longer than usual
 
 
 @dataclass(frozen=True)
 class ReplayRound:
-    """Times how long a standby takes to replay what it had at one moment. The age of its last commit would also grow when idle."""
+    """Times how long a standby takes to replay up to the WAL position `target`. The age of the last replayed commit would not show the lag,
+    because that age also grows while the primary is idle."""
     target: int
     began: float
     previous_seconds: float = 0
@@ -58,7 +63,7 @@ class ReplayRound:
 
 
 def is_outvoted(primary: str, unreachable: Mapping[str, Collection[str]]) -> bool:
-    """Whether two standbys reach each other and not the primary. One standby cannot tell which side is cut off.
+    """Whether two standbys reach each other, but neither reaches the primary. It takes two, because a single standby may itself be cut off.
 
     unreachable: for each standby, the members that it cannot connect to."""
     witnesses = [name for name, others in unreachable.items() if primary in others]
@@ -67,7 +72,7 @@ def is_outvoted(primary: str, unreachable: Mapping[str, Collection[str]]) -> boo
 
 
 class Health:
-    """The primary's health. One thread updates it. Others may read it, because its containers are replaced and never changed."""
+    """The primary's health. One thread updates it. Others may read it, because its dicts are replaced and never changed in place."""
 
     def __init__(self) -> None:
         self.sample: Sample | None = None
@@ -92,7 +97,7 @@ class Health:
         if before is None:
             return
         wal_hangs = sample.waiting_for_wal > 0 and (sample.written, sample.flushed) == (before.written, before.flushed)
-        # A working WAL sender exits when its standby is silent, so one that stays must be hung.
+        # PostgreSQL ends a WAL sender whose standby is silent for wal_sender_timeout, so a sender that outlives it must be hung.
         timeout = PATIENT_SENDER_SECONDS if sample.senders_are_patient else SENDER_TIMEOUT_SECONDS
         senders_hang = bool(sample.waiting_for_standby and sample.senders) and not self.heard(now, timeout)
         signs = {COMMITS_STALLED: wal_hangs or senders_hang,
@@ -102,7 +107,8 @@ class Health:
         self._compare_standbys(now, step, before, sample)
 
     def _compare_standbys(self, now: float, step: float, before: Sample, sample: Sample) -> None:
-        """A standby trails if it still lacks what another had one sample ago. Equally slow standbys do not trail."""
+        """Sets `slow_standby` to a synchronous standby that keeps delaying commits. A standby delays them if commits are waiting, and it
+        still lacks WAL that another standby already had in the previous sample."""
         best = max((sender.flushed for name, sender in before.senders.items() if name in sample.senders), default=0)
         trailing = {name for name, sender in sample.senders.items() if sender.flushed < best}
         delaying = trailing if before.waiting_for_standby and sample.waiting_for_standby else set()
@@ -115,7 +121,8 @@ class Health:
             self._avoid_until = now + AVOID_SECONDS
 
     def _compare_replays(self, now: float, sample: Sample) -> None:
-        """Finds a standby whose replay would delay a promotion. A swap leaves no successor for 2 s, so AVOID_SECONDS limits swaps."""
+        """Sets `lagging_standby` to a synchronous standby whose WAL replay is so far behind that it would delay a failover. Patroni then
+        makes another standby synchronous. No failover is possible for 2 s during that swap, so it happens at most once in AVOID_SECONDS."""
         self._rounds = {name: self._rounds.get(name, ReplayRound(sender.flushed, now)).after(now, sender)
                         for name, sender in sample.senders.items()}
         behind = {name for name, one in self._rounds.items() if one.lag(now) >= REPLAY_BEHIND_SECONDS and

@@ -1,5 +1,5 @@
-"""A primary keeps the leader lock only while clients can connect and commit, and keeps its synchronous standby only while no other
-is much faster. Patroni alone asks only whether their processes run."""
+"""Watches the primary, and makes it step down if clients cannot connect or commit. It also replaces the synchronous standby if another
+standby is much faster. Patroni alone checks only that the servers' processes run."""
 import logging
 import math
 import threading
@@ -14,10 +14,12 @@ from . import agent, contract, duties, primary_health, step_down
 from .patching import Method, after_start, patch
 
 SAMPLE_SECONDS = 0.5
-CLOSE_SAMPLE_SECONDS = 0.2  # the interval while commits wait for a standby that is behind another
+CLOSE_SAMPLE_SECONDS = 0.2  # the sampling interval while commits wait for a standby and the standbys' WAL positions differ
 KEEP_SUCCESSOR_SECONDS = 30
-AWAIT_WITNESS_SECONDS = 15  # with PreferSynchronous, where commits could go on without a standby
-# The query uses functions, because views would wait for a lock on the catalogs. PostgreSQL 17 changed the case of the events' names.
+# With `durability: PreferSynchronous`, keep_successor() waits only this long, because commits could go on without the silent standby.
+AWAIT_WITNESS_SECONDS = 15
+# Samples the primary's WAL positions, waiting commits and standbys. It calls functions, because a query on a view could wait for a catalog
+# lock. It uses lower(), because PostgreSQL 17 changed the case of the wait events' names.
 SAMPLE = f"""SELECT (pg_current_wal_lsn() - '0/0')::bigint, (pg_current_wal_flush_lsn() - '0/0')::bigint,
     count(*) FILTER (WHERE lower(wait_event) IN ('walwrite', 'walsync', 'walinsert', 'walbufmapping')),
     count(*) FILTER (WHERE wait_event = 'SyncRep'), extract(epoch FROM max(backend_start))::float8,
@@ -36,7 +38,7 @@ def standbys_of(ha: Any) -> list[Any]:
 
 
 def take_sample(ha: Any) -> primary_health.Sample:
-    """Samples the primary through the open connection of Patroni's API, because hanging commits soon fill every slot."""
+    """Runs SAMPLE on the connection that Patroni's API already has, because hanging commits soon use up `max_connections`."""
     written, flushed, for_wal, for_standby, newest, commits_wait, are_patient, senders = ha.patroni.api.query(SAMPLE)[0]
     names = {member.name for member in ha.cluster.members}
     return primary_health.Sample(written, flushed, for_wal, for_standby, newest, commits_wait,
@@ -52,7 +54,7 @@ def obstacle(ha: Any, reason: str, sample: primary_health.Sample) -> str | None:
     """Returns why the primary must not step down by itself, or None if it may."""
     if not sample.commits_wait:
         return "Asynchronous"
-    if reason == primary_health.ISOLATED:  # the primary cannot ask the standbys, but gets their tags from the API server
+    if reason == primary_health.ISOLATED:  # the standbys' Patroni tags, read from Kubernetes, list whom they cannot reach
         unreachable = unreachable_of(ha)
         has_successor = any(ha.state_handler.name in unreachable.get(member.name, ()) for member in ha.get_failover_candidates(False))
     else:
@@ -81,16 +83,16 @@ class Watch:
         return self._health.all_replays_behind
 
     def is_requested(self, ha: Any) -> bool:
-        """Whether a user has asked for another primary, and this one cannot hand over cleanly."""
+        """Whether a user has requested a switchover or failover while this primary is faulty or unreachable. check() then kills it."""
         request, fault, name = ha.cluster.failover, self._fault, ha.state_handler.name
         if not request or request.scheduled_at or request.candidate == name:
             return False
-        if request.leader:  # a switchover, which must lose nothing
+        if request.leader:  # a switchover must lose no commit, so only the rate limit may be overridden
             return request.leader == name and fault is not None and fault.held_by in (None, "RateLimit")
         return fault is not None or name in unreachable_of(ha).get(request.candidate, ())
 
     def check(self, ha: Any) -> float:
-        """Returns the seconds until the next check."""
+        """Checks the primary once, and makes it step down if needed. Returns the seconds until the next check."""
         if not duties.is_primary(ha) or not ha.is_leader() or ha.is_paused() or ha.is_standby_cluster() or self.step_down.is_running():
             self._health, self._fault, self._stepped_down, self._heard_at = primary_health.Health(), None, None, -math.inf
             return SAMPLE_SECONDS
@@ -124,8 +126,8 @@ class Watch:
         return self._health.heard(time.monotonic()) & {row["application_name"] for row in server.pg_stat_replication()}
 
     def keep_successor(self, choose: Method, ha: Any) -> None:
-        """When all standbys fall silent together, the primary may be the one that is cut off. Patroni would drop the synchronous one
-        after 5 s, and none could take over. As long as it stays synchronous, no commit is acknowledged without it."""
+        """Wraps `choose`, Patroni's choice of the synchronous standby, and delays it while no standby responds. The primary itself may be
+        cut off. Patroni would drop the synchronous standby after 5 s, and then no standby could take over safely."""
         now, server, sample, voters = time.monotonic(), ha.state_handler, self._health.sample, ha.cluster.sync.voters
         if self._answering(server):
             self._heard_at = now
@@ -137,7 +139,7 @@ class Watch:
         choose(ha)
 
     def avoid_slow_standby(self, current_state: Method, handler: Any, cluster: Any) -> Any:
-        """Hides a slow standby from Patroni's choice. Patroni then changes the synchronous standby in its usual, safe order."""
+        """Hides a slow standby while Patroni chooses the synchronous one, so that Patroni replaces it by its usual, safe procedure."""
         if slow := self._health.slow_standby or self._health.lagging_standby:
             others = [member for member in cluster.members if member.name != slow]
             fit = {member.name for member in others if member.is_running and not member.nosync and not member.nofailover}
@@ -146,7 +148,8 @@ class Watch:
         return current_state(handler, cluster)
 
     def leave_request(self, process: Method, ha: Any) -> Any:
-        """Leaves a failover request to the step-down. Patroni would wait for a checkpoint, or drop the request as it reaches no standby."""
+        """Skips Patroni's handling of a failover request if step_down.py handles it. On a faulty primary, Patroni would wait for a
+        checkpoint, or drop the request because it cannot reach any standby."""
         return "stepping down on request" if self._health.sample and self.is_requested(ha) else process(ha)
 
 

@@ -17,5 +17,4 @@ def find() -> list[str]:
 
 
 def major_version() -> str:
-    """Returns the major version from a text such as "postgres (PostgreSQL) 17.2" or "postgres (PostgreSQL) 19beta1"."""
     return str(re.findall(r"\d+", subprocess.run(["postgres", "--version"], capture_output=True, text=True, check=True).stdout)[0])

@@ -1,8 +1,8 @@
-"""Renews the leader lock without changing an EndpointSlice. The lock is the Endpoints object of the write Service. Kubernetes
-mirrors its annotations to an EndpointSlice, and every kube-proxy of the cluster reacts to each change of that.
+"""Renews Patroni's leader lock without waking every kube-proxy. The lock is stored in annotations on the Endpoints of the write Service.
+Kubernetes mirrors them to an EndpointSlice, and each change of an EndpointSlice makes every kube-proxy of the cluster react.
 
-The mirroring controller leaves out kubectl's last-applied annotation, so the values that change at each renewal go there. It is
-still the same object and the same conditional write."""
+Only kubectl's last-applied annotation is not mirrored, so the values that change at each renewal are stored there. A renewal still writes
+the same object, with the same resourceVersion check."""
 import json
 from typing import Any
 
@@ -11,14 +11,16 @@ from .patching import Method, patch
 UNMIRRORED = "kubectl.kubernetes.io/last-applied-configuration"
 RENEWAL = "scalableapp.dev/renewal"  # the key in the JSON of the UNMIRRORED annotation
 CHANGING = ("renewTime", "optime", "slots")
-# Only in this process: `renewTime` as the API server has it, before a renewal replaced it in the cached object.
+# `decode` overwrites the cached lock's `renewTime` with the time of the latest renewal. It first saves the original value, as stored in the
+# API server, under this annotation key. The key exists only in this process's cache.
 STORED_TIME = "stored renewTime"
 
 Annotations = dict[str, str | None]
 
 
 def renewal_in(annotations: Annotations, stored_time: str | None) -> Annotations | None:
-    """Returns the stored renewal, or None if there is none or the lock has since been renewed, taken or released in Patroni's way."""
+    """Returns the latest renewal's CHANGING values from the UNMIRRORED annotation. Returns None if there are none, or if they are stale
+    because the lock's own `leader` or `renewTime` annotation has changed since."""
     try:
         renewal = json.loads(annotations.get(UNMIRRORED) or "")[RENEWAL]
         follows = (renewal["leader"], renewal["after"]) == (annotations["leader"], stored_time)
@@ -28,7 +30,7 @@ def renewal_in(annotations: Annotations, stored_time: str | None) -> Annotations
 
 
 def decode(annotations: Annotations) -> None:
-    """Rewrites the annotations in place to what Patroni would have stored."""
+    """Copies the renewal's values from the UNMIRRORED annotation into the annotations where Patroni expects them, in place."""
     if "renewTime" not in annotations or STORED_TIME in annotations:
         return
     annotations[STORED_TIME] = annotations["renewTime"]
@@ -40,7 +42,7 @@ def decode(annotations: Annotations) -> None:
 
 
 def encode(change: Annotations, held: Annotations, may_be_quiet: bool) -> Annotations:
-    """Returns the annotations to send for Patroni's `change` to the decoded annotations `held`."""
+    """Returns the annotations to write in place of Patroni's `change`. `held` has the lock's current annotations, after `decode`."""
     latest = {name: change.get(name, held.get(name)) for name in CHANGING}
     only_renews = "renewTime" in change and all(held.get(name) == value for name, value in change.items() if name not in CHANGING)
     if may_be_quiet and only_renews and STORED_TIME in held:

@@ -1,7 +1,7 @@
-"""Keeps a busy database from rewriting its pods. Patroni stores a member's WAL positions in an annotation of its pod, so each commit
-would make etcd store the whole pod again. Here, positions alone are published once a minute, and every other change at once.
+"""Keeps a busy database from constantly updating its Pod objects. Patroni stores a member's WAL positions in a pod annotation, so each
+commit would make etcd store the whole pod again. With this patch, a change of only the positions is published once a minute.
 
-Nothing may decide by the published positions. README.md lists each reader, and where its current positions come from."""
+Published positions may thus be stale, so no decision may rely on them. "WAL positions" in README.md says where to get current ones."""
 import copy
 import math
 import time
@@ -24,7 +24,7 @@ def without_positions(data: Data) -> Data:
 
 
 def leader_position(cluster: Any) -> int | None:
-    """Returns the position that the leader writes to the lock with each renewal, or None while it stops or restarts."""
+    """Returns the WAL position that the leader records with each renewal of its leader lock, or None while the leader stops or restarts."""
     published = cluster.leader.member.lsn
     return None if published is None else int(max(published, cluster.status.last_lsn))
 
@@ -37,7 +37,8 @@ class Positions:
         self._published_at = -math.inf
 
     def publish(self, touch: Method, store: Any, data: Data) -> Any:
-        """Passes the old data again if only positions have changed. Patroni writes nothing if the pod has the same data and labels."""
+        """Wraps Patroni's `touch_member`, which writes `data` to the pod. If only the WAL positions have changed, this passes the previous
+        data instead for up to EVERY_SECONDS, so that Patroni sees no change and skips the write."""
         now, held = time.monotonic(), self._published
         self._own = positions_in(data)
         only_moved = data.keys() == held.keys() and without_positions(data) == without_positions(held)
@@ -49,18 +50,19 @@ class Positions:
         return is_stored
 
     def note_standbys(self, update_lock: Method, ha: Any, update_status: bool = False) -> Any:
-        """Records the standbys' positions. The rows are cached, and come from the same query as the position in the lock."""
+        """Renews the leader lock and records the standbys' WAL positions, which Patroni cached when it queried the leader's position."""
         is_renewed = update_lock(ha, update_status)
         try:
             rows = ha.state_handler.pg_stat_replication() if update_status and is_renewed else []
-        except Exception:  # the server is down, for which Patroni has exceptions of its own
+        except Exception:  # Patroni raises its own exception types while PostgreSQL is down
             rows = []
         self._of_standbys = {row["application_name"]: {"xlog_location": row["flush_lsn"], "receive_lsn": row["flush_lsn"],
                                                        "replay_lsn": row["replay_lsn"]} for row in rows}
         return is_renewed
 
     def with_current(self, cluster: Any, own_name: str) -> Any:
-        """Fills in current positions. A streaming standby whose position is unknown gets none, as the published one would look like lag."""
+        """Returns `cluster` with current WAL positions. A streaming standby whose current position is unknown is returned without
+        positions, because the outdated ones in its pod annotation would look like lag."""
         known = {**(self._of_standbys if cluster.leader_name == own_name else {}), own_name: self._own}
 
         def current(member: Any) -> Any:

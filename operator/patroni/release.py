@@ -1,2 +1,2 @@
-"""The bundle's version, which members report. A test keeps it equal to the project's."""
+"""The version of this package, which database pods report. A test keeps it equal to the project's version."""
 VERSION = "0.9.0"

@@ -29,7 +29,7 @@ class Lookup:
             self.addresses = network.addresses_of(host)
         except (OSError, UnicodeError) as error:
             if isinstance(error, socket.gaierror) and error.errno == socket.EAI_NONAME:
-                self.addresses = []  # the name is gone, and another server may get its address
+                self.addresses = []  # the name no longer exists, and its old address may go to another server
         finally:
             self.done.set()
 
@@ -58,7 +58,7 @@ def is_name(host: str) -> bool:
 
 
 def resolved(arguments: Mapping[str, Any], seconds: float) -> dict[str, Any]:
-    """Returns the arguments of psycopg2.connect with `hostaddr` added. Raises psycopg2.OperationalError, as libpq would."""
+    """Returns the arguments for psycopg2.connect with `hostaddr` added. Raises psycopg2.OperationalError if the host has no address."""
     host = arguments.get("host") or ""
     if not is_name(host) or "hostaddr" in arguments:
         return dict(arguments)

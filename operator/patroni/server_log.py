@@ -1,7 +1,8 @@
-"""python3 -m scalableapp.server_log: passes PostgreSQL's log on, and notes the last error of a logical replication worker. PostgreSQL
-only counts those errors, and the status has to name them. A process of its own, so that PostgreSQL can log while Patroni hangs.
+"""python3 -m scalableapp.server_log: forwards PostgreSQL's log. It is a separate process, so that PostgreSQL can log while Patroni hangs.
 
-It also notes that a client has lost its unnamed statement or its session state in the pooler, whose own log has neither."""
+It also records two things from the log for the status. One is the last error of a logical replication worker, as PostgreSQL's statistics
+only count those errors. The other is that a pooled client has lost its unnamed prepared statement or its session state, which PgBouncer
+does not log."""
 import collections
 import contextlib
 import json
@@ -16,8 +17,8 @@ import time
 from . import paths
 from .pooler import reset
 
-ERROR_FILE = "scalableapp-replication-error"  # a file beside the server's socket, where the mover reads it by SQL
-LINE = re.compile(r"(.*?)([A-Z]{3,9}):  (.*)")  # the user can set the prefix
+ERROR_FILE = "scalableapp-replication-error"  # in PostgreSQL's socket folder, where mover/replication.py reads it by SQL
+LINE = re.compile(r"(.*?)([A-Z]{3,9}):  (.*)")  # a log line's prefix (which the user can set), level and message
 PROCESS = re.compile(r"\[(\d+)\]")
 WORKER_FAILED = re.compile(r'background worker "logical replication[^"]*" \(PID (\d+)\) exited')
 NOUNS = ("relation", "table", "column", "constraint", "index", "type", "domain", "function", "schema", "slot", "publication",
@@ -26,7 +27,8 @@ MOST_PROCESSES = 64
 LONGEST_TEXT = 2000
 LONGEST_MESSAGE = 200
 LOST_STATEMENT_FILE = pathlib.Path(paths.SOCKETS, "scalableapp-lost-statement")
-# Errors that mean the statement is gone or is another client's. A wrong parameter count is omitted, as applications cause it too.
+# Errors that show that a client's unnamed prepared statement is gone, or was replaced by another client's. The error about a wrong
+# parameter count is omitted, because bugs in applications cause it too.
 LOST_STATEMENT = re.compile(r"unnamed prepared statement does not exist|bind message has \d+ result formats but query has")
 SESSION_STATE_FOLDER = pathlib.Path(paths.SOCKETS, "scalableapp-session-state")  # has an empty file for each kind of state
 SESSION_STATE = re.compile(reset.LOG_PREFIX + r"([A-Za-z][A-Za-z0-9_. ]{0,62})")
@@ -35,7 +37,7 @@ REPORT_SECONDS = 3600
 
 
 def without_values(message: str, context: str) -> str:
-    """Removes everything but object names from an error message. PostgreSQL quotes values, and a function may raise any text."""
+    """Removes data values from an error message, and keeps object names. A message that a function raised is replaced entirely."""
     if re.search(r"function .* at (RAISE|ASSERT)", context):
         return "a function raised an exception"
     parts = message.partition(': "')[0].split('"')
@@ -68,7 +70,8 @@ def session_state_lately() -> tuple[str, ...]:
 
 
 def note_session_state(kind: str) -> None:
-    """Records a kind of session state. The number of kinds is limited, because the application can log such a line too."""
+    """Records that pooled clients lost a kind of session state, such as LISTEN. The number of kinds is capped, because the kinds come from
+    log lines, which a client can fake."""
     with contextlib.suppress(OSError):
         SESSION_STATE_FOLDER.mkdir(exist_ok=True)
         recent = session_state_lately()
@@ -81,7 +84,7 @@ def note_session_state(kind: str) -> None:
 
 class Errors:
     def __init__(self) -> None:
-        self._of_process: collections.OrderedDict[str, list[str]] = collections.OrderedDict()  # each process's message and context
+        self._of_process: collections.OrderedDict[str, list[str]] = collections.OrderedDict()  # by PID: [last error message, its CONTEXT]
         self._continued: list[str] | None = None
 
     def read(self, line: str) -> None:
@@ -111,7 +114,7 @@ class Errors:
 
 
 def install() -> None:
-    """Routes the standard error of every later child process through this program. Python's own is not affected."""
+    """Starts main() in a separate process, and pipes the stderr of all later child processes to it. sys.stderr bypasses that pipe."""
     own = os.dup(2)
     reading, writing = os.pipe()
     subprocess.Popen([os.path.join(paths.BIN, "python3"), "-I", "-m", "scalableapp.server_log"], stdin=reading, start_new_session=True)

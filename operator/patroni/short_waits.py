@@ -1,5 +1,5 @@
-"""Shortens the waits of Patroni that fall into a pause of the writes. Patroni polls once a second, and sleeps for fixed times. These
-patches test the same conditions more often, and change none of them."""
+"""Patches Patroni to shorten the time without writes in a switchover or failover. Patroni polls once a second, and sleeps for fixed times.
+These patches test the same conditions more often, and change none of them."""
 import contextlib
 import copy
 import json
@@ -17,7 +17,7 @@ from .patching import Method, after_start, patch
 from .regions.state import CLAIM
 
 POLL_SECONDS = 0.05
-QUICK_SECONDS = 5  # a start that takes longer replays WAL, and is polled as usual
+QUICK_SECONDS = 5  # how long a starting server is polled every POLL_SECONDS; a start that takes longer is replaying WAL
 EXIT_SECONDS = 1.5
 CONNECT_SECONDS = 0.5
 
@@ -26,7 +26,8 @@ _thread = threading.local()
 
 @contextlib.contextmanager
 def sleeps_end(seconds: int, when: Callable[[], bool]) -> Iterator[None]:
-    """Ends this thread's sleeps of exactly `seconds` early, once `when` is true. Patroni's sleeps are in the middle of long methods."""
+    """Within this context, this thread's time.sleep(seconds) calls return as soon as `when()` is true. This shortens a sleep inside one of
+    Patroni's long methods without replacing the whole method."""
     outer = getattr(_thread, "ends", {})
     _thread.ends = {**outer, seconds: when}
     try:
@@ -49,7 +50,7 @@ def poll_quickly(wait: Method, *arguments: Any) -> Any:
 
 
 def await_exit(wait: Method, server: Any, postmaster: Any) -> None:
-    """Waits briefly for the server to exit, which an ordinary shutdown does at once. Patroni then skips two polls and a sleep."""
+    """Waits briefly for PostgreSQL to exit, which it normally does at once. Patroni's `wait`, which polls slowly, then returns at once."""
     with contextlib.suppress(psutil.TimeoutExpired):
         postmaster.wait(EXIT_SECONDS)
     wait(server, postmaster)
@@ -61,20 +62,24 @@ def has_other_leader(ha: Any) -> bool:
 
 
 def rejoin_at_once(demote: Method, ha: Any, mode: str) -> Any:
-    """Ends Patroni's 2 s wait once the successor has the lock. With one standby, synchronous commits wait for this member meanwhile."""
+    """Ends the demoted primary's 2 s sleep as soon as its successor has the leader lock. The sleep delays its return as a standby. If there
+    is no other standby, the successor's synchronous commits wait for that long."""
     with sleeps_end(2, lambda: mode == "graceful" and has_other_leader(ha)):
         return demote(ha, mode)
 
 
 def route_ahead(ha: Any, set_addresses: Method, store: Any, endpoints: dict[str, Any], addresses: list[str]) -> None:
-    """Points the write Service at the only possible successor as a switchover begins, because kube-proxy delays a second change by a second
-    or more. This is skipped where the Service is a gate (key_gate.py) or evidence for another region."""
+    """As a switchover begins, points the write Service at the synchronous standby, the only possible new primary. Patroni would empty the
+    Service first and fill it later, and kube-proxy delays such a second change by a second or more.
+
+    With shards, this is skipped, because shards/key_gate.py must first check the new primary's sequences. With regions, it is skipped
+    because the other region bases its decisions on the server behind this Service."""
     set_addresses(store, endpoints, addresses)
     is_release = not addresses and ha._async_executor.scheduled_action == "switchover: demote"
     if is_release and not (settings_of(ha).sharding or settings_of(ha).regions) and (sync := store._kinds.get(store.sync_path)):
         successor = copy.copy(store)
         successor._name = (sync.metadata.annotations or {}).get("sync_standby")
-        if (pod := store._pods.get(successor._name)) and pod.status:  # with several synchronous standbys, that is no pod's name
+        if (pod := store._pods.get(successor._name)) and pod.status:  # finds no pod if there are several synchronous standbys
             set_addresses(successor, endpoints, [""])
 
 
@@ -84,7 +89,8 @@ def send_at_once(configure: Method, api: Any, *times: Any) -> None:
 
 
 def skip_sleep_for_claim(config_class: Any) -> None:
-    """Skips Patroni's one-second sleep if a reload changes only the region's claim, which a handover does three times."""
+    """Skips Patroni's 1 s sleep after a configuration reload that changes only CLAIM, the PostgreSQL parameter that stores this region's
+    role, such as primary. Making the other region primary causes three such reloads."""
     last = ""
 
     def reload(previous: Method, handler: Any, config: Any, sighup: bool = False) -> None:
@@ -98,8 +104,8 @@ def skip_sleep_for_claim(config_class: Any) -> None:
 
 
 def limit_connecting_to_lost_leader(ha_class: Any, request_class: Any) -> None:
-    """Before an election, each member asks the one whose lock has expired. That one still has 2 s to answer, but its node has only
-    CONNECT_SECONDS to accept the connection, which the kernel does however busy Patroni is."""
+    """Shortens the connect timeout of the request with which members check, before an election, that the old leader is gone. The read
+    timeout stays 2 s. A busy Patroni is not mistaken for a lost one, because its kernel still accepts the connection at once."""
     own_ha: Any = None
 
     def remember(ha: Any) -> None:
@@ -123,7 +129,7 @@ def install(ha_class: Any, postgresql_class: Any, config_class: Any, request_cla
     patch(postgresql_class, "_wait_for_connection_close", await_exit)
     patch(ha_class, "demote", rejoin_at_once)
     after_start(ha_class, lambda ha: patch(type(ha.dcs), "_map_subsets", lambda *arguments: route_ahead(ha, *arguments)))
-    # A promotion starts only when the cycle has ended, and the next cycle updates the pod anyway.
+    # touch_member writes Patroni's state to its pod's annotation. That would delay a scheduled promotion, so it is left to the next cycle.
     patch(ha_class, "touch_member", lambda touch, ha: ha._async_executor.scheduled_action == "promote" or touch(ha))
     patch(api_class, "configure_timeouts", send_at_once)
     skip_sleep_for_claim(config_class)

@@ -1,5 +1,6 @@
-"""Decides whether a standby may serve reads, and whether it has to clone the primary again. Both go by WAL positions: a standby
-that cannot follow reconnects several times a second, and looks like a streaming one for a moment each time."""
+"""Decides whether a standby may serve reads, and whether it must clone the primary again. Both decisions compare WAL positions. The
+connection state would mislead: a standby that cannot follow reconnects several times a second, and each time briefly looks as if it were
+streaming."""
 import collections
 import contextlib
 import select
@@ -11,17 +12,18 @@ from psycopg2 import errorcodes, extras
 from . import network
 from .primary_health import LONGEST_STEP_SECONDS, REPLAY_SLACK_BYTES
 
-# Longer than the leader lock's 10 s: a standby that only lacks the last WAL of a dead primary keeps serving.
+# A standby that is behind and receives no WAL stops serving reads after this long. The time is longer than the leader lock's 10 s, so a
+# dead primary loses its lock first. The timer does not run without a primary, so reads continue during a failover.
 STALLED_SECONDS = 12
 WAL_PAGE_BYTES = 8192
 REPLAY_STALLED_SECONDS = 15
-LEAST_LAG_SECONDS = 60  # the smallest lag that is published; above the default of max_standby_streaming_delay
+LEAST_LAG_SECONDS = 60  # less lag is not reported; by default, a query may delay replay by 30 s (max_standby_streaming_delay)
 MOST_MARKS = 4000
 PROBE_SECONDS = 2
 
 
 class Progress:
-    """A standby serves once it has caught up, and until it has received nothing of the primary's newer WAL for a while."""
+    """Tracks whether a standby may serve reads. It may once it has caught up, and must stop if it stays behind and receives no WAL."""
 
     def __init__(self) -> None:
         self.serves = False
@@ -37,7 +39,7 @@ class Progress:
         self.received = received
         if primary is None:
             self._behind_since = None
-            self.serves = self.serves or not self._has_seen_primary  # reads go on in an outage of the primary
+            self.serves = self.serves or not self._has_seen_primary  # a standby that starts with no primary serves reads
             return
         if advanced or received >= primary:
             self._behind_since, self.stalled = None, False
@@ -47,7 +49,7 @@ class Progress:
             self.serves, self.stalled = False, True
         if not self._has_seen_primary:
             self.serves, self._has_seen_primary = False, True
-        # The target is fixed, because a standby of a busy primary is always a little behind.
+        # `_target` is the position to catch up with. It stays fixed while WAL arrives, or a busy primary would always be ahead.
         if not advanced or not self._target:
             self._target = primary
         if received >= self._target and replayed + REPLAY_SLACK_BYTES >= self._target:
@@ -58,7 +60,8 @@ class Progress:
 
 
 class Replay:
-    """How long received WAL waits to be replayed. The time of the last replayed commit would also age on an idle database."""
+    """Measures replay lag as the time that received WAL has waited for replay. The usual measure, the age of the last replayed commit,
+    would also grow on an idle database."""
 
     def __init__(self) -> None:
         self.stalled = False  # once set, it stays true until the standby has caught up
@@ -68,10 +71,10 @@ class Replay:
         self._cpu_ticks: int | None = None
         self._replayed = 0
         self._updated_at = 0.0
-        self._marks: collections.deque[tuple[float, int]] = collections.deque()  # when each position arrived
+        self._marks: collections.deque[tuple[float, int]] = collections.deque()  # (arrival time, position) of WAL that awaits replay
 
     def update(self, now: float, received: int, replayed: int) -> None:
-        # The primary splits a record only at the end of a page.
+        # If the received WAL ends at a page boundary, its last record may be incomplete and cannot be replayed. That tail is not lag.
         complete = received if received % WAL_PAGE_BYTES else received - REPLAY_SLACK_BYTES
         is_still = bool(self._marks) and replayed == self._replayed and not self.yields_to_query
         self.still_seconds = self.still_seconds + min(now - self._updated_at, LONGEST_STEP_SECONDS) if is_still else 0.0
@@ -84,18 +87,18 @@ class Replay:
         self.stalled = (self.lag_seconds if self.stalled else self.still_seconds) >= REPLAY_STALLED_SECONDS
 
     def note_work(self, cpu_ticks: int | None) -> None:
-        """Counts CPU use as progress, because one record can take minutes, such as the copy of a database. A stuck process uses no CPU."""
+        """Counts CPU use as replay progress, because one WAL record (such as CREATE DATABASE) can take minutes, and a hang uses no CPU."""
         if self._cpu_ticks not in (None, cpu_ticks):
             self.still_seconds = 0.0
         self._cpu_ticks = cpu_ticks
 
     def coarse_lag(self) -> int | None:
-        """Returns the lag in coarse steps, because each change of a tag causes a reconcile."""
+        """Returns the lag in coarse steps, because each change of the published value causes a reconcile."""
         return max((step for step in (LEAST_LAG_SECONDS * 4 ** power for power in range(6)) if step <= self.lag_seconds), default=None)
 
 
 def replay_waits_for(postgresql: Any) -> str:
-    """The wait event of the process that replays, as TYPE/NAME."""
+    """Returns the wait event of the process that replays WAL, as TYPE/NAME."""
     connection = postgresql.connection_pool.get("agent")  # using Patroni's own connection would block its loop
     rows = connection.query("SELECT concat(wait_event_type, '/', wait_event) FROM pg_catalog.pg_stat_activity "
                             "WHERE backend_type = 'startup'")
@@ -103,7 +106,7 @@ def replay_waits_for(postgresql: Any) -> str:
 
 
 def replay_cpu_ticks(postgresql: Any) -> int | None:
-    """The user and system time of the process that replays."""
+    """Returns the CPU time (user and system) of the process that replays WAL, in clock ticks."""
     rows = postgresql.connection_pool.get("agent").query("SELECT pid FROM pg_catalog.pg_stat_activity WHERE backend_type = 'startup'")
     with contextlib.suppress(OSError, IndexError), open(f"/proc/{rows[0][0]}/stat", encoding="utf-8") as file:
         return sum(map(int, file.read().rpartition(")")[2].split()[11:13]))
@@ -111,7 +114,8 @@ def replay_cpu_ticks(postgresql: Any) -> int | None:
 
 
 def waits_for_wal(postgresql: Any) -> bool:
-    """Whether replay waits for new WAL. Two wait events count, as replay never pauses if connecting outlasts the retry interval."""
+    """Whether replay waits for new WAL. Its wait event is RecoveryRetrieveRetryInterval between attempts to connect to the primary, and
+    RecoveryWalStream during an attempt. Both count, because slow attempts follow each other without a pause."""
     return replay_waits_for(postgresql).endswith(("/RecoveryRetrieveRetryInterval", "/RecoveryWalStream"))
 
 
@@ -121,7 +125,8 @@ def yields_to_query(postgresql: Any) -> bool:
 
 
 def unreachable_members(cluster: Any, own_name: str) -> tuple[str, ...] | None:
-    """Returns the members that do not answer, or None if the primary does. Members publish IP addresses, so DNS is not involved."""
+    """Returns the names of the members that this pod cannot reach, the primary first. Returns None if the primary responds, or if Patroni
+    does not list it as running. The check needs no DNS."""
     def answers(member: Any) -> bool:
         address = member.conn_kwargs()
         return network.postgres_answers(address["host"], int(address["port"]), PROBE_SECONDS)
@@ -134,7 +139,7 @@ def unreachable_members(cluster: Any, own_name: str) -> tuple[str, ...] | None:
 
 
 def wal_is_removed(address: dict[str, Any], timeline: int, position: int) -> bool:
-    """Asks the primary for the WAL that the standby needs next. Only its answer that the segment is gone counts."""
+    """Whether the primary has removed the WAL that the standby needs next. Any other error gives False."""
     try:
         with contextlib.closing(psycopg2.connect(connection_factory=extras.PhysicalReplicationConnection, connect_timeout=5,
                                                  **address)) as connection:

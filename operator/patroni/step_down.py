@@ -1,5 +1,5 @@
-"""Takes the leader lock from a primary that cannot be stopped in order. To the other members this is a crash, after which Patroni
-promotes only the standby that has every acknowledged commit."""
+"""Makes a faulty primary step down if it cannot be shut down cleanly, for example because its disk hangs. It kills PostgreSQL and releases
+Patroni's leader lock. Patroni treats that as a crash, and so promotes only a standby that has every acknowledged commit."""
 import contextlib
 import json
 import logging
@@ -12,16 +12,17 @@ from patroni.postgresql.misc import PostgresqlRole, PostgresqlState
 from . import contract
 from .patching import Method
 
-# An annotation on the Endpoints of Patroni's configuration, so that the limit holds for all members and outlasts their restarts.
+# The annotation that records the last step-down. It is on Patroni's config Endpoints, so that all members share it and it outlasts
+# restarts.
 RECORD = "scalableapp.dev/stepped-down"
 AT_MOST_EVERY_SECONDS = 600
-SUCCESSOR_SECONDS = 20  # if no standby has taken over by then, this member recovers and may lead again
+SUCCESSOR_SECONDS = 20  # if no standby takes over within this time, the member that stepped down recovers and may lead again
 
 logger = logging.getLogger(__name__)
 
 
 def recent(store: Any) -> contract.SteppedDownTag | None:
-    """The last automatic step-down, while it rules out another one. Reads only Patroni's cache."""
+    """Returns the last automatic step-down if it is too recent to allow another, or None. It reads Patroni's cache, not the API server."""
     try:
         last = contract.parse(contract.SteppedDownTag, json.loads(store._kinds.get(store.config_path).metadata.annotations[RECORD]))
         return last if abs(time.time() - last.at) < AT_MOST_EVERY_SECONDS else None
@@ -51,14 +52,15 @@ class StepDown:
         return time.monotonic() < self._until
 
     def begin(self, ha: Any) -> None:
-        """Kills the server. Patroni's loop then releases the lock or, if that loop hangs on the disk too, the lock expires."""
+        """Kills PostgreSQL. Patroni's loop then releases the leader lock. If that loop hangs on the disk too, the lock expires instead."""
         if postmaster := ha.state_handler.is_running():
             kill(postmaster)
         self._until = time.monotonic() + SUCCESSOR_SECONDS
         ha.wakeup()
 
     def run_cycle(self, run_cycle: Method, ha: Any) -> Any:
-        """Replaces Patroni's cycle during a step-down. That cycle would read the disk first, and keep the lock if it reaches no standby."""
+        """Replaces Patroni's run_cycle() during a step-down, and releases the leader lock. Patroni's own method could hang on the disk, or
+        keep the lock if no standby answers."""
         if not self.is_running():
             return run_cycle(ha)
         try:

@@ -1,5 +1,5 @@
-"""Keeps a time zone that this image does not know out of postgresql.conf. A running server ignores such a value and then cannot
-start again, so a typing error would end each member at its next restart. The operator cannot know an image's time zones."""
+"""Keeps an unknown time zone out of postgresql.conf. A running server ignores such a value but cannot start with it, so a typo would take
+down each database pod at its next restart. The check runs in the pod, because the operator cannot know an image's time zones."""
 import functools
 import os
 import subprocess
@@ -17,13 +17,14 @@ def ask_postgres(config_file: str, *options: str) -> "subprocess.CompletedProces
 
 @functools.lru_cache(maxsize=16)
 def is_unknown(name: str) -> bool:
-    """Whether PostgreSQL rejects the time zone. An error that does not name the setting says nothing about its value."""
+    """Whether PostgreSQL rejects the time zone. A failure that does not mention `TimeZone` has another cause, and does not count."""
     answer = ask_postgres(os.devnull, f"--timezone={name}")
     return answer.returncode != 0 and "TimeZone" in answer.stderr
 
 
 def guard(config_handler: Any, config_file: str) -> Callable[[], str | None]:
-    """Makes the server keep its time zone in place of an unknown one. The returned function gives the unknown name, for the operator."""
+    """Patches Patroni to keep the current time zone if the configured one is unknown. Returns a function that gives the unknown zone's
+    name, or None."""
     unknown: str | None = None
 
     def with_known_zone(asked_for: Method, self: Any, config: Any) -> Any:

@@ -1,10 +1,11 @@
-"""`GET /waits` of members and poolers: how many clients the database keeps waiting. The operator adds no web pods while it does."""
+"""`GET /waits` of database pods and poolers reports how many clients wait for a lock or a connection. While some do, the operator adds no
+web pods."""
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-# Shorter waits are ordinary: for a row that is being updated, or for a server connection that is being opened.
+# The shortest wait that counts. Shorter waits are normal, for example for a row that is being updated or for a new server connection.
 LEAST_MILLISECONDS = 100
-# Counts the lock waits, without advisory locks, on which processes wait by design, for example to elect a leader.
+# Counts the clients that wait for a lock. Advisory locks are excluded, because programs wait on them by design, as in a leader election.
 LOCK_WAITS = f"""SELECT count(*) FROM pg_catalog.pg_stat_activity
     WHERE backend_type = 'client backend' AND wait_event_type = 'Lock' AND wait_event <> 'advisory'
       AND query_start < pg_catalog.clock_timestamp() - interval '{LEAST_MILLISECONDS} ms'"""

@@ -1,4 +1,4 @@
-"""Installs every change to Patroni. Of two patches of one method, the later one is entered first."""
+"""Installs all of the operator's patches into Patroni. If two patches wrap the same method, the one installed later runs first."""
 import os
 import shutil
 import subprocess
@@ -29,14 +29,14 @@ from .regions import hooks, routes
 from .regions.member import Member
 from .shards import key_gate
 
-# PostgreSQL stops when it cannot make the next WAL segment of 16 MiB.
+# Below this much free space, a volume counts as full. PostgreSQL stops when it cannot create the next WAL segment of 16 MiB.
 LEAST_FREE_BYTES = 32 << 20
-DIVERGED_WAL = "diverged-wal"  # a directory beside the data directory
+DIVERGED_WAL = "diverged-wal"  # the directory, beside the data directory, for WAL that a rewind would discard
 
 
 def publish_tags(volume: str, unknown_time_zone: Callable[[], str | None], checks: agent.Agent, own_duties: duties.Duties,
                  watch: primary_watch.Watch, planned: preparation.Preparation, region: Member | None) -> None:
-    """Adds the bundle's tags to Patroni's. They reach the operator, which cannot see for itself how full a volume is."""
+    """Adds this pod's findings, such as how full its volume is, to its Patroni tags. The operator reads the findings from these tags."""
     space = free_space.Gauge(volume)
 
     def with_ours(configured: Method, ha: Any) -> dict[str, Any]:
@@ -48,7 +48,8 @@ def publish_tags(volume: str, unknown_time_zone: Callable[[], str | None], check
                             session_state=server_log.session_state_lately() or None)
         for part in (own, checks.tags(), watch.tags(), planned.tags(), *own_duties.tags()):
             tags.update(contract.encode(part))
-        if checks.replay.stalled:  # its promotion would hang, so Patroni should make another standby synchronous
+        # Promoting a standby with stalled WAL replay would hang, so Patroni must pick another synchronous standby.
+        if checks.replay.stalled:
             tags["nofailover"] = True
         return tags
 
@@ -56,8 +57,8 @@ def publish_tags(volume: str, unknown_time_zone: Callable[[], str | None], check
 
 
 def options_of_newer_versions(options: list[Any], usage: str) -> list[Any]:
-    """Returns the options that initdb's help, `usage`, offers. Huge pages are off, because a node may have some that the pod may not use,
-    and PostgreSQL then dies of a bus error. The builtin locale sorts the same in every image."""
+    """Returns extra initdb options, each only if initdb's help text `usage` lists it. Huge pages are turned off, because PostgreSQL crashes
+    if the node has huge pages that the pod may not use. The builtin locale is chosen because it sorts alike in every image."""
     is_default = {"locale": "C.UTF-8"} in options and not any("locale-provider" in option for option in options)
     return [*([{"set": "huge_pages=off"}] if "--set" in usage else []),
             *([{"locale-provider": "builtin"}, {"builtin-locale": "C.UTF-8"}] if is_default and "--builtin-locale" in usage else [])]
@@ -83,7 +84,8 @@ def install(config: dict[str, Any], ours: contract.StartSettings, own: certifica
     quiet_pods.install(Kubernetes, Ha, RestApiHandler, cluster_as_json)
     late_renewal.install(Kubernetes, KubernetesError)
     data_directory.guard(Bootstrap, Rewind, Postgresql, data)
-    diverged_wal.guard(Rewind, data, os.path.join(volume, DIVERGED_WAL))  # saves the WAL before the directory is marked as changing
+    # Both patches wrap pg_rewind, and the later one runs first. So the WAL is saved before the data directory is marked as inconsistent.
+    diverged_wal.guard(Rewind, data, os.path.join(volume, DIVERGED_WAL))
     handover.guard(Ha)
     limit_shutdown(Ha, Postgresql, Rewind)
     limit_silence(Rewind, ConfigHandler)
@@ -96,7 +98,7 @@ def install(config: dict[str, Any], ours: contract.StartSettings, own: certifica
     if not ours.reindex:
         collation.guard(Postgresql, data)
     if ours.restore:
-        restore.install(Bootstrap, ours.restore, data)  # replaces initdb, so it follows the other patch of that method
+        restore.install(Bootstrap, ours.restore, data)  # This replaces `_initdb`, so it must follow the other patch of `_initdb` above.
     image_support.guard(ConfigHandler, data, serves_tls)
     poolers.install(Ha, Postgresql, RestApiHandler, namespace, duties.settings_of)
     own_duties = duties.Duties(data, own, serves_tls, namespace)
@@ -110,7 +112,7 @@ def install(config: dict[str, Any], ours: contract.StartSettings, own: certifica
     patient_streams.install(Ha, lambda: watch.all_replays_are_behind() or checks.replay.lag_seconds >= primary_health.REPLAY_BEHIND_SECONDS)
 
     region = None
-    if os.path.isdir(os.path.join(paths.MOUNTS, "regions")):  # with `geo.regions`, its optional Secret is a folder in every region
+    if os.path.isdir(os.path.join(paths.MOUNTS, "regions")):  # This Secret mount exists in every region if `geo.regions` is set.
         region = Member(volume, checks, own_duties.hold_poolers)
         hooks.use_shared_passwords()
         hooks.secure_link(RemoteMember, ConfigHandler)

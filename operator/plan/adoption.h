@@ -1,5 +1,5 @@
-// Adoption of existing objects that their owner has annotated for an application. The application
-// takes them over (reconcile/apply.h), and keeps the settings that their clients depend on.
+// Adoption of existing Services and Ingresses that a user has annotated for an application. The
+// application takes them over (reconcile/apply.h), and keeps the settings that clients depend on.
 #pragma once
 
 #include <string>
@@ -16,11 +16,11 @@ inline constexpr const char* kAdoptAnnotation = "scalableapp.dev/adopt";
 // Whether the object is annotated for adoption by `app`. This stays true after the adoption.
 bool isGivenTo(const base::Json& object, const std::string& app);
 
-// Whether the application's own pods can replace the pods that an adopted Service selects now.
+// Whether the application's web pods are ready, so that an adopted Service can switch to them.
 bool canServeAdopted(const Plan& plan);
 
-// Returns the adopted child of this kind that has the application's name. Returns null if there is
-// no such child, or if the operator created it.
+// Returns the adopted Service or Ingress (`kind`) that has the application's name. Returns null if
+// there is no such object, or if the operator created it.
 const base::Json* givenChild(const api::ScalableApp& app, const Observed& observed,
                              const std::string& kind);
 

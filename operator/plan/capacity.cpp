@@ -19,11 +19,12 @@ struct PodConnections {
     bool isMeasured = false;
 };
 
-// The default pools of most frameworks have 5 to 10 connections, and a worker needs few at a time.
+// The connections per pod that are assumed without a measurement. Most frameworks default to a pool
+// of 5 to 10 connections, and a worker needs few at a time.
 constexpr PodConnections kAssumedPool{.web = 10, .others = 2};
 constexpr PodConnections kAssumedOfBroker{.web = 2, .others = 2};
-// The connections that the application's pods cannot use. PostgreSQL reserves three for superusers,
-// and the login check and a migration need one each.
+// The database connections that the application's pods cannot use. PostgreSQL reserves three for
+// superusers. A migration and the periodic test of the application's password need one each.
 constexpr int64_t kOwnDatabaseConnections = 5;
 constexpr int64_t kPodsOfADnsName = 500;
 
@@ -59,7 +60,7 @@ int64_t webPodsWithin(const ScalableApp& app, int64_t pods) {
 // so a low measurement counts only if the pods were under load.
 PodConnections databaseConnectionsOf(const ScalableApp& app, const api::Database& database) {
     const auto& seen = *app.status.web->scaling->connections;
-    // A pod keeps at least one further connection to each shard.
+    // Besides its pool for the main database, a pod keeps at least one connection to each shard.
     const int64_t shards = database.sharding ? database.sharding->logicalShards : 0;
     const int64_t assumed = kAssumedPool.web + shards;
     const bool isMeasured = seen.web >= assumed || (seen.web > 0 && seen.underLoad);

@@ -26,8 +26,8 @@ struct PodLimit {
     std::string text(const api::ScalableApp& app) const { return problem(app) + "; " + edit; }
 };
 
-// Returns the limits on web pods, lowest first. They leave room for workers, jobs, a canary and the
-// extra pods of a rollout, and use the connections measured in `status.web.scaling`.
+// Returns the limits on the number of web pods, lowest first. Each limit leaves room for workers,
+// jobs, a canary and a rollout's extra pods. Measured connections come from `status.web.scaling`.
 std::vector<PodLimit> podLimitsOf(const api::ScalableApp& app);
 
 // Returns the lowest limit if the spec allows more web pods than that limit.

@@ -15,7 +15,7 @@ namespace {
 using api::CommonMetadata;
 using base::Json;
 
-// The most metadata patches in one plan. Each is an API request, and a reconcile must stay short.
+// The limit on metadata patches per reconcile. Each is an API request, which slows the reconcile.
 constexpr size_t kMostMetadataPatches = 50;
 
 bool hasEntries(const CommonMetadata& common) {
@@ -27,8 +27,8 @@ CommonMetadata commonEntriesOf(const Json* object) {
     return metadata == nullptr ? CommonMetadata() : api::commonMetadataIn(*metadata);
 }
 
-// Sets the common labels and annotations of an object. The old ones are removed first, because a
-// tier may have copied the object or its template from the cluster.
+// Sets the labels and annotations of `spec.commonMetadata` on an object. The old ones are removed
+// first, because the planned object or its template may be a copy of the one in the cluster.
 void replaceCommonEntries(Json& object, const CommonMetadata& common) {
     if (object.contains("metadata")) {
         api::removeCommonMetadata(object["metadata"]);
@@ -47,8 +47,8 @@ const Json* scratchClaimIn(const Json& podTemplate, std::string_view volumeName)
     return nullptr;
 }
 
-// Sets the common labels and annotations of a pod template. If `kept` is not null, they are copied
-// from that template instead of `common`.
+// Sets the labels and annotations of `spec.commonMetadata` on a pod template. They come from the
+// existing template `kept`, or from `common` if `kept` is null.
 void setEntriesOfTemplate(Json& podTemplate, const CommonMetadata& common, const Json* kept) {
     replaceCommonEntries(podTemplate, kept == nullptr ? common : commonEntriesOf(kept));
     if (base::at(podTemplate, "/spec/volumes") == nullptr) {
@@ -64,8 +64,8 @@ void setEntriesOfTemplate(Json& podTemplate, const CommonMetadata& common, const
     }
 }
 
-// Whether the report says that a policy denied a PVC (if `claim` is true) or a pod. A StatefulSet
-// also reports a denied PVC as a failure of its pod, but that message names the PVC.
+// Whether an event or condition says that a policy denied a PVC (if `claim` is true) or a pod. A
+// StatefulSet also reports a denied PVC as a failure of its pod, but that message names the PVC.
 bool isDenialOf(bool claim, const Json& report) {
     const auto message = base::textAt(report, "/message");
     return contains(message, "denied") && (contains(message, "failed to create pvc") ||
@@ -78,8 +78,8 @@ bool hasDenialEvent(bool claim, const Json& workload) {
     });
 }
 
-// Whether an admission policy refuses the workload's pods. The template then needs the new labels
-// and annotations, because the policy may require them, and a refused pod cannot be patched.
+// Whether an admission policy refuses the workload's pods. The policy may require the labels of
+// `spec.commonMetadata`. A refused pod cannot be patched, so its template must get them.
 bool policyRefusesPods(const Json& workload) {
     const auto* failure = api::conditionOf(workload, "ReplicaFailure");
     return (failure != nullptr && base::viewAt(*failure, "/status") == api::kTrue &&
@@ -87,8 +87,8 @@ bool policyRefusesPods(const Json& workload) {
            hasDenialEvent(false, workload);
 }
 
-// Whether the workload's pods are replaced even without a metadata change. Resources do not count,
-// because they may change without a restart.
+// Whether the workload's pods will be replaced even without a metadata change. Changed CPU or
+// memory settings do not count, because they may apply without a restart.
 bool replacesPodsAnyway(Json wanted, const Json& live) {
     setEntriesOfTemplate(wanted, {}, nullptr);
     return differs({{"spec", {{"template", withoutResources(wanted)}}}}, live) ||
@@ -99,7 +99,8 @@ void addToWorkload(Json& object, const CommonMetadata& common, const Json* live)
     const bool isJob = base::viewAt(object, "/kind") == "Job";
     auto& podTemplate = object["spec"]["template"];
     const auto* running = live == nullptr ? nullptr : base::at(*live, "/spec/template");
-    // A Job's template is immutable, and so are a StatefulSet's claim templates.
+    // New metadata in a template would restart its pods, so it waits until they are replaced
+    // anyway. A Job's template and a StatefulSet's claim templates are immutable, and never get it.
     const bool keeps = running != nullptr && (isJob || !replacesPodsAnyway(podTemplate, *live));
     setEntriesOfTemplate(podTemplate, common, keeps ? running : nullptr);
     if (live == nullptr && object["spec"].contains("volumeClaimTemplates")) {
@@ -122,8 +123,9 @@ Json mergePatchFor(const Json& child, const CommonMetadata& common) {
     const auto before = labelsAndAnnotationsOf(child);
     auto after = before;
     api::removeCommonMetadata(after);
-    // On a PVC, the common labels overwrite labels with the same key, which were set by hand. Only
-    // a pod can have such a label from a more specific field of the spec.
+    // An object may have its own label with the same key as a common label. On a PVC, that label
+    // was set by hand and is overwritten. On a pod it stays, as it may come from another spec
+    // field.
     if (base::viewAt(child, "/kind") == "PersistentVolumeClaim") {
         for (const auto& label : common.labels) {
             if (after.contains("labels")) {

@@ -8,7 +8,7 @@
 
 namespace plan {
 
-// Add a new feature at the end, because this order is also that of the mounts in the pod template.
+// Add a new feature at the end, so that the existing mounts keep their order in the pod template.
 const std::vector<DatabaseFeature>& databaseFeatures() {
     static const std::vector<DatabaseFeature> kFeatures{backupFeature(),   poolerFeature(),
                                                         shardingFeature(), regionsFeature(),

@@ -37,23 +37,24 @@ struct DefaultImages {
 void useDefaultImages(api::ScalableApp& app, const base::Json& object, const DefaultImages& images);
 
 // Gives built-in images their fully qualified names, because CRI-O refuses short ones. Call it
-// after useDefaultImages(). An image that already runs keeps its spelling, including the mirror
-// `registry`, because a new spelling would restart its servers.
+// after useDefaultImages(). A workload that already runs the image under another name (short, or in
+// the mirror `registry`) keeps that name, because a change would restart its pods.
 void useFullImageNames(api::ScalableApp& app, const base::Json& object,
                        const std::vector<base::Json>& children, const std::string& registry = "");
 
 struct KeptImages {
-    // The application with the images that fit its data. It is empty if all default images fit.
+    // The application with images that can use its stored data. Empty if no image had to change.
     std::optional<api::ScalableApp> app;
-    std::map<std::string, Warning> warnings;  // by tier
+    std::map<std::string, Warning> warnings;  // the warning for each tier that keeps another image
 };
 
-// Chooses another image for each tier whose default image cannot use its stored data. A database
-// gets the default of its data's major version if there is one, and then no warning.
+// If a tier's default image cannot use the stored data, gives the tier an image that can, and adds
+// a warning. There is no warning if a database gets the default image of its data's PostgreSQL
+// version.
 KeptImages keepImagesOfData(const api::ScalableApp& app, const Observed& observed);
 
-// Returns the image for HAProxy as a sidecar, whose configuration is written for the default
-// version.
+// Returns the image for HAProxy sidecars. The spec cannot change it, because their configuration is
+// written for the default image.
 std::string proxyImage(const api::ScalableApp& app);
 
 // Reads back the default images that the operator gave the workloads of this resource.

@@ -1,5 +1,5 @@
-// Compares an observed object with its intent, so that the operator writes nothing in a steady
-// state.
+// Compares an observed object with its intent, which is the object as the operator has planned it.
+// The operator writes an object only if the two differ.
 //
 // Only the fields in the intent count. Other fields belong to autoscalers, defaults or users. A
 // field that was removed from the intent is still detected, because every intent carries its own
@@ -17,9 +17,9 @@ inline constexpr const char* kHashAnnotation = "scalableapp.dev/intent-hash";
 
 bool differs(const base::Json& intent, const base::Json& observed);
 
-// Returns the Ingress `intent` with the observed paths that lead to other Services. An apply
-// replaces all rules of an Ingress, and would remove paths that others have added, such as the one
-// for cert-manager's challenge.
+// Returns the Ingress `intent` plus the observed paths that lead to other Services. An apply
+// replaces all rules of an Ingress, and would otherwise remove paths that others have added, such
+// as the one for cert-manager's challenge.
 base::Json withPathsOfOthers(base::Json intent, const base::Json& observed);
 
 struct Difference {

@@ -11,7 +11,7 @@ namespace plan {
 // Where Kubernetes reports a failure, from the most fundamental source to the least. If pods have
 // different causes, the one with the earliest source is reported.
 enum class Source {
-    Creation,   // the message with which a pod was refused
+    Creation,   // the error with which the API server refused to create a pod
     Config,     // a container that waits to be created
     Image,      // a container that waits for its image
     Event,      // a warning event of a pod that waits without a reason in its status
@@ -32,14 +32,16 @@ enum class Source {
 struct Failure {
     Source source;
     const char* kubernetes;  // the reason that Kubernetes reports; empty: any
-    const char* words;       // text in its message, in any case; empty: any message
-    const char* reason;      // the condition's reason; for Log and Probe, the reason explained
+    const char* words;       // text to find in the message, ignoring case; empty matches any
+    // The reason that the operator reports. All Probe entries share one reason, and differ in their
+    // advice. A Log entry only explains a failure that already has this reason.
+    const char* reason;
     const char* detail;      // replaces Kubernetes' message, unless empty
-    const char* fix;         // empty if the fix depends on the output of `command`
+    const char* fix;         // advice for the user; empty if it depends on the output of `command`
     const char* command;     // a command that shows more; may be empty
     bool needsHelp = false;  // no retry by Kubernetes can fix the failure
-    // Whether the registry refused the image. It may still be pushed or permitted, so the rollout
-    // is Stalled only after the deadline.
+    // Whether the registry refused the image. Unlike with `needsHelp`, the rollout is Stalled only
+    // after its deadline, because someone may still push the image or grant access.
     bool permanent = false;
 };
 
@@ -53,11 +55,11 @@ const std::vector<Failure>& failures();
 // Returns the first entry that matches, or null if none does.
 const Failure* failureOf(Source source, const std::string& reason, const std::string& message);
 
-// Returns the entry for a condition's reason and its `message`. If the message matches no
-// entry, it returns the last entry with that reason.
+// Finds the table entry for a condition that the operator reported with `reason` and `message`. If
+// the message matches no entry, it returns the last entry with that reason.
 const Failure* failureIn(const std::string& reason, const std::string& message);
 
-// Returns `fix` with its placeholders replaced by the tier's fields.
+// Returns `fix` with placeholders such as $MEMORY replaced by the names of the tier's spec fields.
 std::string fixFor(const std::string& fix, const std::string& tier);
 
 // Whether `text` contains `part`, ignoring case.

@@ -39,11 +39,11 @@ void addConfigMapsOfPod(const Json& pod, std::set<std::string>& out) {
     }
 }
 
-// Returns the ConfigMaps that the tier's serving pods need. Unready pods are skipped, because their
-// release does not serve and they report the missing ConfigMap themselves.
+// Returns the ConfigMaps that the tier's ready pods need. An unready pod is skipped, because it
+// serves no requests, and its own status reports a missing ConfigMap.
 std::set<std::string> configMapsOfTier(const std::vector<Json>& children, const std::string& tier) {
     std::set<std::string> out;
-    std::set<std::string_view> owners;  // one pod per owner is enough
+    std::set<std::string_view> owners;  // the owners of pods already read; one pod each is enough
     for (const auto& child : children) {
         const auto kind = base::viewAt(child, "/kind");
         if (kind == "Pod" && tier != kJobsTier && tierOf(child) == tier && api::isReadyPod(child) &&

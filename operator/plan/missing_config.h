@@ -1,5 +1,5 @@
-// Warns of a ConfigMap that is gone while a serving release still needs it for its next pod. A
-// GitOps tool prunes the ConfigMap of a release as soon as the next release is committed.
+// Warns if a deleted ConfigMap is still needed to start pods of the serving release. This happens
+// because a GitOps tool prunes a release's ConfigMap as soon as the next release is committed.
 #pragma once
 
 #include <set>

@@ -26,8 +26,8 @@ std::set<std::string> olderServers(const std::vector<base::Json>& children) {
     const auto isOlder = [](const base::Json& workload) {
         return !isScaledToZero(workload) && !isManageableRelease(templateRelease(workload));
     };
-    // A pooler counts as old if the database's members are, because it runs their bundle, and 0.8
-    // does not record that version on the pooler.
+    // The connection pooler counts as outdated if the database pods are. Both run the same version
+    // of the operator's programs, but operator 0.8 does not record that version on the pooler.
     const bool hasOlderMembers = std::ranges::any_of(children, [&](const base::Json& child) {
         return base::viewAt(child, "/kind") == "StatefulSet" && tierOf(child) == kDatabaseTier &&
                isOlder(child);
@@ -41,7 +41,9 @@ std::set<std::string> olderServers(const std::vector<base::Json>& children) {
                    belongsToServerTier(child)) {
             out.insert("deployment/" + base::textAt(child, "/metadata/name"));
         } else if (kind == "Pod") {
-            // A restart that the previous release began may have left members with an older bundle.
+            // A StatefulSet's template can be current while an unfinished restart has left some of
+            // its pods on an older version. So check the operator version in each pod's annotation
+            // too, and report the pod's StatefulSet.
             const auto bundle = annotationOf(child, kBundleAnnotation);
             if (!bundle.empty() && !isManageableRelease(bundle)) {
                 const auto name = base::textAt(child, "/metadata/name");

@@ -1,5 +1,5 @@
-// Finds servers that were set up by an operator older than the previous release. This operator has
-// no code for their protocols, so it only observes their application.
+// Finds server pods, such as the database's, that an operator older than kPreviousRelease set up.
+// This operator cannot manage such pods, so it only observes their application and changes nothing.
 #pragma once
 
 #include <set>
@@ -17,7 +17,8 @@ inline constexpr const char* kServersTooOld = "ServersTooOld";
 // workload without pods does not count, because it gets the current template before it starts.
 std::set<std::string> olderServers(const std::vector<base::Json>& children);
 
-// Returns the status message with the two ways to recover, or "" if there are no such servers.
+// Returns a status message that offers two ways to recover from outdated servers, or "" if there
+// are none.
 std::string stepsForOlderServers(const api::ScalableApp& app,
                                  const std::vector<base::Json>& children);
 

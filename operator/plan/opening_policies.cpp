@@ -20,7 +20,7 @@ bool isPortOfDns(const Json& entry) {
            (port == 53 || port == 5353 || port == "dns" || port == "dns-tcp");
 }
 
-// Whether an egress rule allows more than DNS and the copy's own pods.
+// Whether an egress rule allows more than DNS and the pods of the application named `copy`.
 bool leadsOutOfCopy(const Json& rule, const std::string& copy) {
     const auto& ports = base::arrayAt(rule, "/ports");
     const auto& peers = base::arrayAt(rule, "/to");
@@ -40,7 +40,9 @@ bool allowsUnacceptedEgress(const Json& policy, const std::string& copy) {
                                [&](const Json& rule) { return leadsOutOfCopy(rule, copy); });
 }
 
-// Returns the pod labels of each program. The planned templates also have those of overrides and patches.
+// Returns the pod labels of each workload that runs the application's own code. In a copy of an
+// application, these are the pods whose egress must stay blocked. The labels come from the planned
+// pod templates, so they include the user's overrides and patches.
 std::vector<Json> labelsOfPrograms(const api::ScalableApp& app) {
     std::vector<Json> out;
     const auto planned = objectsOf(app);
@@ -53,8 +55,7 @@ std::vector<Json> labelsOfPrograms(const api::ScalableApp& app) {
             continue;
         }
         out.push_back(*labels);
-        // The pods of these tiers have no lasting template, so their labels are derived from the
-        // web pods'.
+        // These tiers have pods only now and then, so their labels are derived from the web pods'.
         for (const std::string other : {kCopyTier, api::kRunTier, "canary"}) {
             if (tier == "web" && (other != "canary" || app.web.canary)) {
                 out.emplace_back(*labels).update(labelsFor(app, other));

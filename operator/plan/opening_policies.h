@@ -1,5 +1,5 @@
-// Finds the NetworkPolicies that undo the isolation of a copy. Policies add up, so any other policy
-// that allows egress from one of the copy's programs is enough.
+// Finds the NetworkPolicies that undo the network isolation of a copy of an application. Policies
+// are additive, so any one that allows egress from a pod of the copy breaks the isolation.
 #pragma once
 
 #include <string>
@@ -10,8 +10,8 @@
 
 namespace plan {
 
-// Returns the sorted names of those policies. `app` must have the whole spec, including the
-// programs that have not started yet.
+// Returns the sorted names of the policies that allow egress from the copied application `app`.
+// `app` must have the whole spec, including the workloads that have not started yet.
 std::vector<std::string> policiesThatOpen(const api::ScalableApp& app,
                                           const std::vector<base::Json>& policies);
 

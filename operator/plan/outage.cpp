@@ -17,7 +17,6 @@ using api::AppStatus;
 using api::SetStatus;
 using base::Json;
 
-// The part of a status that is about one tier.
 struct TierInStatus {
     const AppStatus& status;
     api::Condition condition;
@@ -31,8 +30,7 @@ const SetStatus* setNamed(const AppStatus& status, const std::string& name) {
     return found == status.sets.end() ? nullptr : &*found;
 }
 
-// Returns the size of a set without the new members that have never served, whose absence does not
-// affect visitors.
+// Returns how many members of a set have ever served. Only their absence can cause an outage.
 int64_t establishedMembers(const SetStatus& set) {
     return set.size - set.starting;
 }
@@ -45,7 +43,7 @@ bool servesWithOnePod(const TierInStatus& tier) {
     return tier.hasReadyPod && tier.condition.reason != "NoServers";
 }
 
-// Ready members that the operator cannot poll are no evidence of an outage.
+// Whether the database serves. Ready pods count even if they do not answer the operator's polls.
 bool clusterServesVisitors(const TierInStatus& tier) {
     return tier.isTrue() || tier.status.database->writesWithoutStandby ||
            (tier.condition.reason == "MembersSilent" && tier.hasReadyPod);
@@ -103,13 +101,13 @@ struct NeededTier {
     const char* name;
     bool (*serves)(const TierInStatus& tier);
     bool isDatabase = false;
-    // Whether the tier counts as started only once its condition is True, instead of as soon as it
-    // serves.
+    // If true, the tier's first start ends when its status condition becomes True. If false, it
+    // ends as soon as `serves` returns true.
     bool startsByCondition = false;
 };
 
-// The tiers that visitors depend on. Workers, jobs and backups are not listed, because no request
-// waits for them. The web tier is last, because its start depends on the database's start.
+// The tiers that visitors' requests need, so not workers, jobs or backups. The web tier is last,
+// because recordStartingTiers() must know whether the database has started before it judges "web".
 constexpr auto kNeededTiers = std::to_array<NeededTier>(
     {{.name = "database", .serves = clusterServesVisitors, .isDatabase = true},
      {.name = "geo", .serves = oneRegionWrites, .startsByCondition = true},
@@ -160,8 +158,8 @@ bool wasStoppedByHand(const AppStatus& status) {
     });
 }
 
-// Whether a `Recreate` rollout interrupts the application as planned. The interruption of a failed
-// release counts as an outage, because it needs intervention.
+// Whether the application is in the planned downtime of a `Recreate` rollout. If the rollout has
+// stalled or the release has failed, the downtime is an outage instead, because a user must act.
 bool isInterruptedAsExpected(const AppStatus& status) {
     const auto& releases = status.web->releases;
     return status.recreate->interrupted &&
@@ -202,7 +200,7 @@ void markTierWithoutPods(AppStatus& status, std::string_view tier) {
 // status.
 int64_t startingMembers(const SetStatus& set, const SetStatus* before, bool tierServes) {
     const int64_t established = before == nullptr ? 0 : establishedMembers(*before);
-    // Ready members of a new set still have to elect a primary.
+    // Until a new set has a primary or serves, all its members count as starting, even ready ones.
     if (established == 0 && set.primary.empty() && !(tierServes && set.ready > 0)) {
         return set.size;
     }
@@ -225,13 +223,13 @@ void recordStartingTiers(AppStatus& status, const AppStatus& previous) {
             continue;
         }
         const auto tier = tierInStatus(status, pods.at(name), needed.name);
-        // A managed bucket that replaces an external one has not served before either.
+        // A managed bucket that replaces an external one also counts as new.
         const bool isNew =
             !podsBefore.contains(name) || isListedAsStarting(previous, name) ||
             (name == "bucket" && previous.bucket->isExternal() && !status.bucket->isExternal());
         bool hasStarted = needed.startsByCondition ? tier.isTrue() : needed.serves(tier);
-        // The web tier starts only after the database, because web pods can be ready hours before a
-        // restored database is.
+        // The web tier counts as started only once the database does, because web pods can be ready
+        // hours before a restored database is.
         if (name == "web" && !writesGoElsewhere(status)) {
             hasStarted = hasStarted && !isListedAsStarting(status, "database");
         }

@@ -10,25 +10,25 @@
 
 namespace plan {
 
-// Sets `startingTiers` and `sets[].starting` in `status`. They are stored in the status so that an
-// operator restart does not turn an outage into a first start.
+// Records in `status` which tiers and members have never served (`startingTiers`,
+// `sets[].starting`). Otherwise, a restarted operator would mistake an outage for a first start.
 void recordStartingTiers(api::AppStatus& status, const api::AppStatus& previous);
 
-// Whether the application is expected to serve. It is not during its first start, in maintenance,
-// while `Recreate` interrupts it, without web pods in the spec, or while it is paused with a tier
-// scaled to zero.
+// Whether the application is expected to serve. It is not expected to during its first start, in
+// maintenance, or during the downtime of a `Recreate` rollout. The same holds if the spec has no
+// web pods, or if the application is paused and a tier is scaled to zero.
 bool isInService(const api::AppStatus& status);
 
 // Returns, for each tier that visitors depend on, whether it is down. No tier is down unless the
 // application is in service.
 std::map<std::string, bool> tiersDown(const api::AppStatus& status);
 
-// Whether the regions are out of sync only in clusters without a shard, so that a failover would
-// lose nothing.
+// Whether some database clusters are out of sync between the regions, but none of them holds a
+// shard. A region failover would then lose nothing.
 bool regionsAwaitOnlyEmptyClusters(const api::AppStatus& status);
 
-// Updates the ready counts in a status that no plan is renewing, from the current workloads. A tier
-// without a ready pod is marked as not serving.
+// Updates the ready counts from the current workloads while an invalid spec prevents a new status.
+// A tier without a ready pod is marked as not serving.
 void updateReadyPods(api::AppStatus& status, const std::vector<base::Json>& children);
 
 }  // namespace plan

@@ -11,8 +11,8 @@ PendingRestarts reportPendingRestarts(const api::ScalableApp& app,
                                       const std::vector<TierReport>& reports, base::WallTime now,
                                       api::Conditions& conditions) {
     constexpr const char* kRestartPending = "RestartPending";
-    // A restart that is pending for longer causes a warning, because new images carry security
-    // fixes.
+    // A restart that stays pending beyond this time causes a warning, because new images carry
+    // security fixes.
     constexpr std::chrono::days kLongestPending{30};
     std::vector<std::string> names;
     std::vector<std::string> commands;

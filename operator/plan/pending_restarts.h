@@ -1,4 +1,4 @@
-// The condition RestartPending: servers keep a pod template that is older than the operator's.
+// Reports the condition RestartPending: servers still run an old pod template until restarted.
 #pragma once
 
 #include <chrono>

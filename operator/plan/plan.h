@@ -13,14 +13,14 @@
 
 namespace plan {
 
-// Returns the polls whose answers planApp() needs. `observed` has no answers yet.
+// Returns the requests to pods whose answers planApp() needs. `observed` has no answers yet.
 std::vector<PodRequest> pollsOf(const api::ScalableApp& app, const Observed& observed);
 
 Plan planApp(const api::ScalableApp& app, const Observed& observed);
 
 struct Objects {
     std::vector<Intent> intents;
-    std::vector<std::string> refusals;  // as in Plan; the refused tiers have no objects here
+    std::vector<std::string> refusals;  // why a tier cannot be built; it then has no intents
 };
 
 // Returns the application's objects for an empty cluster, with their replica counts filled in.

@@ -11,7 +11,8 @@
 
 namespace plan {
 
-// The cause of one pod. Of several causes, the one with the smallest `depth` is reported.
+// The reason why one pod does not serve. Of several causes, the most fundamental one is reported,
+// which has the smallest `depth`.
 struct PodCause {
     Source depth;
     Cause cause;
@@ -20,7 +21,6 @@ struct PodCause {
 // Returns why the pod does not serve, or nothing if it is ready.
 std::optional<PodCause> podCause(const base::Json& pod);
 
-// Builds a cause from an entry of the failure table and from Kubernetes' `message`.
 Cause causeOf(const Failure& failure, const std::string& message);
 
 // Returns the object's event with this reason, or null if there is none.

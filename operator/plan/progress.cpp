@@ -21,7 +21,7 @@ namespace plan {
 namespace {
 
 using base::Json;
-using Moment = std::optional<base::WallTime>;  // empty is earlier than any time
+using Moment = std::optional<base::WallTime>;  // nullopt compares as earlier than any time
 
 Moment momentAt(const Json& object, const char* pointer) {
     base::WallTime out;
@@ -45,7 +45,7 @@ std::vector<Workload> workloadsIn(const Observed& observed, const char* tier,
 }
 
 // Estimates when a pod first became ready, which Kubernetes does not record. The result is capped
-// at the pod's creation plus the deadline, so that a flapping pod does not keep making progress.
+// at the pod's creation plus `deadline`, so that a flapping pod cannot keep resetting the deadline.
 Moment firstReadiness(const Json& pod, std::chrono::seconds deadline) {
     const auto created = creationOf(pod);
     return created && api::isReadyPod(pod)
@@ -53,9 +53,9 @@ Moment firstReadiness(const Json& pod, std::chrono::seconds deadline) {
                : std::nullopt;
 }
 
-// Returns the time of the last progress that counts for all tiers, which wait for servers and
-// migrations. Other pods count only in their own tier, because an autoscaler may add them at any
-// time.
+// Returns the time of the last event that counts as progress for every tier: a StatefulSet's pod
+// became ready, a migration completed, or a `Recreate` rollout stopped the old pods. A Deployment's
+// pods count only for their own tier, because an autoscaler may add them at any time.
 Moment lastSharedStep(const Observed& observed, std::chrono::seconds deadline) {
     Moment out;
     for (const auto& child : observed.children) {
@@ -75,8 +75,8 @@ Moment lastSharedStep(const Observed& observed, std::chrono::seconds deadline) {
                : out;
 }
 
-// Returns how much longer than the progress deadline a pod may take to start. Only a raised
-// `startupSeconds` counts, because the default says nothing about the program.
+// Returns by how much the workload's `startupSeconds` exceeds the progress deadline. Returns 0
+// unless the user raised it, because the default says nothing about how slowly the program starts.
 std::chrono::seconds furtherStartupTime(const api::ScalableApp& app, const Json& workload) {
     const auto beyondDeadline = [&]<class Health>(const Health& health) {
         const bool isRaised =
@@ -93,7 +93,8 @@ std::chrono::seconds furtherStartupTime(const api::ScalableApp& app, const Json&
     return worker == app.workers.end() ? std::chrono::seconds(0) : beyondDeadline(worker->health);
 }
 
-// Returns when the tier's terminating pods must be gone. A singleton's successor waits until then.
+// Returns when the grace periods of the tier's terminating pods end. A worker that must never have
+// two pods at once starts its new pod only then.
 Moment endOfGracePeriods(const Observed& observed, const char* tier) {
     Moment out;
     for (const auto* child : childrenOf(observed, tier)) {
@@ -119,8 +120,9 @@ Moment lastStepOfRollouts(const Observed& observed) {
     return out;
 }
 
-// Returns when the tier's current step began: the start of the pod that has waited longest. Without
-// such a pod, the tier may be waiting for another tier, as a new zone waits for the load balancers.
+// Returns the time from which the tier's progress deadline runs: the creation of its oldest
+// starting pod. If no pod is starting, the tier may be waiting for another tier. The result is then
+// the last progress of its own pods or of any Deployment's rollout.
 Moment beginOfOwnStep(const api::ScalableApp& app, const Observed& observed, const char* tier) {
     const std::chrono::seconds deadline(app.progressDeadlineSeconds);
     Moment waitsSince;
@@ -129,8 +131,8 @@ Moment beginOfOwnStep(const api::ScalableApp& app, const Observed& observed, con
         for (const auto& workload : workloadsIn(observed, tier, kind)) {
             for (const auto* pod : workload.pods) {
                 lastReady = std::max(lastReady, firstReadiness(*pod, deadline));
-                // Only starting pods count. A failing pod is reported as the tier's cause instead,
-                // unless its Deployment is being removed.
+                // Only starting pods count. A failing pod needs no deadline, because it is reported
+                // at once.
                 if (const auto cause = causeOfPod(*pod); cause && cause->starting) {
                     const auto begin = creationOf(*pod).value_or(base::WallTime()) +
                                        furtherStartupTime(app, *workload.deployment);
@@ -144,8 +146,9 @@ Moment beginOfOwnStep(const api::ScalableApp& app, const Observed& observed, con
                                   lastStepOfRollouts(observed)});
 }
 
-// Whether a server is starting for the first time. Only a release adds such a server, so this is
-// false once the latest release has served.
+// Whether a server, such as the database, is starting for the first time. A server is added only
+// together with a new release of the application. Once the latest release has served requests, the
+// result is therefore false.
 bool awaitsFirstStartOfServer(const api::ScalableApp& app, const Observed& observed,
                               const std::vector<TierReport>& reports) {
     const auto& history = app.status.web->releases;
@@ -162,7 +165,7 @@ bool awaitsFirstStartOfServer(const api::ScalableApp& app, const Observed& obser
                                    !base::parseTime(before->lastTransitionTime, downSince)))) {
             return false;
         }
-        // If the tier has never served, its condition has not changed since its StatefulSet was
+        // A tier has never served if its condition has not changed since its StatefulSet was
         // created.
         return std::ranges::any_of(
             workloadsIn(observed, report.tier->name, "StatefulSet"), [&](const Workload& servers) {
@@ -171,12 +174,12 @@ bool awaitsFirstStartOfServer(const api::ScalableApp& app, const Observed& obser
     });
 }
 
-// Returns until when a refusal by a quota may still resolve itself. A terminating pod counts
-// against the quota, and the ReplicaSet doubles its backoff with each refusal, so it retries at the
-// latest after twice the pod's grace period.
+// Returns the time by which Kubernetes should have retried a pod that a ResourceQuota refused. Old
+// pods free their quota only after their grace period. The ReplicaSet doubles its backoff with each
+// refusal, so the retry that succeeds can come up to twice that period later.
 Moment endOfQuotaWait(const Observed& observed, const char* tier, const Cause& cause) {
     constexpr std::chrono::seconds kRetryMargin{5};
-    // One retry is always awaited, because a pod may have ended between the refusal and this plan.
+    // Always wait for one retry, because a pod may have ended and freed quota since the refusal.
     constexpr std::chrono::seconds kFirstRetry{2};
     base::WallTime since;
     if (!base::parseTime(cause.since, since)) {

@@ -1,5 +1,5 @@
-// Tracks the progress of a change, and finds the failures that resolve themselves. Both keep a
-// change that is only slow from being reported as `Stalled`.
+// Keeps a change that is only slow from being reported as `Stalled`. It records when each tier
+// began its current step, and marks the failures that will resolve themselves.
 #pragma once
 
 #include <vector>

@@ -1,7 +1,7 @@
-// The NetworkPolicies of load balancers and edges, which exist only if the operator is configured
-// for them (Environment::metricsReaders). They are off by default, because a policy also admits
-// clients that an administrator's policies keep out, and blocks access to the user's sidecars. Web
-// pods get no policy, because only their owner knows what else they serve.
+// The NetworkPolicies of load balancers and edges, which exist only if Environment::metricsReaders
+// is set. They are off by default for two reasons. Policies add up, so these would admit clients
+// that an administrator's policies keep out. They would also block access to the user's sidecars.
+// Web pods get no policy, because only their owner knows what else they serve.
 #pragma once
 
 #include <vector>
@@ -19,7 +19,7 @@ void closeBalancers(const api::ScalableApp& app, const Observed& observed, TierI
 void closeEdges(const api::ScalableApp& app, const Observed& observed,
                 std::vector<base::Json>& objects);
 
-// Reads Environment::metricsReaders back from the NetworkPolicies that the operator has created.
+// Infers the operator's setting `metricsReaders` from its NetworkPolicies, for the kubectl plugin.
 base::Json metricsReadersSeen(const std::vector<base::Json>& children);
 
 }  // namespace plan

@@ -1,4 +1,4 @@
-// The limits of an application's queues, for metrics that are compared with those of the brokers.
+// The queues' length limits, which the operator exports as a metric for alerts on queue lengths.
 #pragma once
 
 #include <map>
@@ -8,8 +8,8 @@
 
 namespace plan {
 
-// Returns the `maxLength` of each queue, by its name in RabbitMQ. A queue without one has an
-// infinite limit, because alerts also use the metric to tell the spec's queues from others.
+// Returns the `maxLength` of each queue, by its name in RabbitMQ. A queue without one gets infinity
+// instead of being omitted, because alerts use this metric to recognize the spec's queues.
 std::map<std::string, double> queueLimits(const api::ScalableApp& app);
 
 }  // namespace plan

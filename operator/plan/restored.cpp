@@ -32,12 +32,12 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-// How long adoption waits for restored StatefulSets. Velero creates the ScalableApp before the
-// StatefulSets, and skips those that exist by then.
+// How long a restored application waits for its restored StatefulSets before it creates new ones.
+// Velero restores the ScalableApp first, and skips any StatefulSet that exists by then.
 constexpr std::chrono::seconds kTimeForStatefulSets{30};
 
-// The tiers whose Secrets are replaced in a new namespace. The backup tier is not listed, because
-// its Secret has the passphrase of the existing backups.
+// The tiers whose Secrets are replaced after a restore into another namespace. The backup tier is
+// not listed, because its Secret has the passphrase of the existing backups.
 constexpr std::array<std::string_view, 5> kTiersWithLogins{"database", "pooler", "cache", "queue",
                                                            "bucket"};
 
@@ -49,9 +49,9 @@ bool isIntended(const Plan& plan, const Json& object) {
     });
 }
 
-// Whether the plan leaves the object in place, like the workers of a release that still serves.
-// This includes a canary or a migration that the plan would start again, which must not run
-// unobserved until then.
+// Whether to adopt a restored object that the plan does not list, such as the workers of an older
+// release that still serves. The canary Deployment and the migration Job are always adopted: a
+// later plan would start them anyway, and the operator has to watch them until then.
 bool isWorkInProgress(const ScalableApp& app, const Plan& plan, const Json& object) {
     const auto name = base::viewAt(object, "/metadata/name");
     const auto kind = base::viewAt(object, "/kind");
@@ -74,8 +74,8 @@ bool lacksRestoredSet(const Plan& plan, const Observed& observed,
     });
 }
 
-// Returns the namespace written into a PostgreSQL or Redis pod template, or "". It is the fallback
-// for a restored release store that lacks the namespace.
+// Returns the namespace in a PostgreSQL or Redis pod template, or "". After a restore, that is the
+// namespace in which the StatefulSet was backed up.
 std::string namespaceInTemplate(const Json& set) {
     const auto* pod = base::at(set, "/spec/template");
     if (base::viewAt(set, "/kind") != "StatefulSet" || pod == nullptr) {
@@ -88,8 +88,9 @@ std::string namespaceInTemplate(const Json& set) {
     return patroni ? base::textAt(*patroni, "/kubernetes/namespace") : "";
 }
 
-// Scales a workload to zero, and returns whether it has stopped. It also requests a restart,
-// because a kept pod template would still name the original namespace.
+// Scales a workload to zero, and returns whether it has stopped. A restored StatefulSet's pod
+// template still names the original namespace. The operator replaces that template only for a
+// restart, so this function also requests one.
 bool stopWorkload(const ScalableApp& app, const Json& workload, const Observed& observed,
                   Plan& out) {
     if (auto patches = retentionPatches(app, workload, observed); !patches.empty()) {
@@ -128,8 +129,8 @@ bool stopEveryPod(const ScalableApp& app, const Observed& observed, Plan& out) {
     return stopped;
 }
 
-// Whether any field in `value` refers to a Secret. It matches field names, so that new fields are
-// covered too.
+// Whether any field in `value` refers to a Secret. It looks for "secret" in the field names, so
+// that fields that are added to the spec later are covered too.
 bool refersToSecret(const Json& value) {
     if (!value.is_structured()) {
         return false;
@@ -165,7 +166,8 @@ std::optional<Plan> adoptOrphans(ScalableApp app, Observed observed,
         observed.children.emplace_back(orphan)["metadata"]["ownerReferences"] =
             base::arrayAt(owned, "/metadata/ownerReferences");
     }
-    // A paused application needs its objects too, or it would record a status without them.
+    // `trial` shows which objects belong to the application. It ignores a pause, because a paused
+    // application must adopt its restored objects too, or its status would omit them.
     app.management = api::Management::Manage;
     const Plan trial = planOf(app, observed);
     const bool isNew = !app.status.web;

@@ -1,6 +1,7 @@
-// Handles an application whose objects come from a backup of its namespace, such as Velero's, and
-// so have new UIDs and no owners. Adoption and relocation both run before the first plan, because
-// the tiers recover a lost status only once (common/lost_status.h).
+// Handles an application that was restored from a backup of its namespace, such as Velero's. Its
+// objects have new UIDs and no owners ("orphans"), and its status is lost. Run adoptOrphans() and
+// relocate() before the first normal plan. That plan is the only chance to rebuild the status from
+// the objects (common/lost_status.h).
 #pragma once
 
 #include <optional>
@@ -12,9 +13,10 @@
 namespace plan {
 
 inline constexpr const char* kRestoredElsewhere = "RestoredFromOtherNamespace";
-// On the release store, this annotation names the namespace for which the application's Secrets and
-// pods were made. On the ScalableApp, it names the namespace for which the user has checked their
-// own Secrets.
+// An annotation with two uses. On the ControllerRevision that stores the releases, it names the
+// namespace for which the Secrets and pods were made, which reveals a restore into another one. On
+// the ScalableApp, the user sets it to the new namespace to confirm that their own Secrets fit
+// there.
 inline constexpr const char* kNamespaceAnnotation = "scalableapp.dev/namespace";
 
 // Returns a patch that gives the orphan the owner references of `sibling`.
@@ -22,26 +24,25 @@ Patch adoptionPatch(const base::Json& orphan, const base::Json& sibling);
 
 using PlanFunction = Plan (*)(const api::ScalableApp&, const Observed&);
 
-// Returns a plan that adopts the orphans that the application needs, or nothing if there is nothing
-// to do or to wait for. Other orphans are neither adopted nor deleted, because labels can be
-// forged.
+// Returns a plan that adopts the ownerless objects that the application needs, or nothing once
+// adoption is complete. Other orphans are left alone, because anyone could have set their labels.
 std::optional<Plan> adoptOrphans(api::ScalableApp app, Observed observed,
                                  const std::vector<base::Json>& orphans, PlanFunction planOf);
 
-// Returns the namespace that the objects were made for if it differs from this one, and otherwise
-// "".
+// Returns the original namespace if the objects were restored from another one, and otherwise "".
 std::string restoredFrom(const api::ScalableApp& app, const Observed& observed);
 
-// Returns this namespace's versions of the Secrets that have the original's hosts or passwords.
+// Returns new Secrets to replace the restored ones, which have the original's hosts or passwords.
 std::vector<SecretIntent> secretsToReplace(const api::ScalableApp& app, const Observed& observed);
 
 struct Relocation {
     Plan plan;
-    std::string waitsFor;  // what is awaited, with the command; empty if this plan ends the wait
+    std::string waitsFor;  // what the user must wait for or run; empty if nothing
 };
 
-// Keeps every pod stopped until nothing points to the original's servers. `resource` is the
-// ScalableApp. `oldSecret` names one of secretsToReplace() that still exists, or is empty.
+// Stops the pods of an application that was restored into another namespace, until no Secret or
+// address leads to the original application's servers. `resource` is the ScalableApp as JSON.
+// `oldSecret` names a restored Secret from secretsToReplace() that still exists, or is empty.
 Relocation relocate(const api::ScalableApp& app, const base::Json& resource,
                     const Observed& observed, const std::string& oldSecret);
 

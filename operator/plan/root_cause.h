@@ -21,11 +21,10 @@ struct Cause {
     std::string reason;        // in CamelCase
     std::string part = {};     // the affected part of the tier, such as a zone; may be empty
     std::string subject = {};  // the thing that failed, quoted after the reason; may be empty
-    std::string detail = {};   // may be empty
-    int64_t pods = 0;          // the number of affected pods; 0 if not about particular pods
-    std::string since = {};    // an RFC 3339 time; empty if unknown
-    // Whether no retry by Kubernetes can fix the problem, so that a person or a quota change has
-    // to.
+    std::string detail = {};
+    int64_t pods = 0;        // the number of affected pods; 0 if not about particular pods
+    std::string since = {};  // an RFC 3339 time; empty if unknown
+    // Whether Kubernetes' retries cannot fix the problem, as with a missing Secret or a full quota.
     bool needsHelp = false;
     // Whether this is only the normal start of a pod. It is reported only while nothing else is
     // wrong.
@@ -34,10 +33,10 @@ struct Cause {
     std::string container = {};
     // The remedy, as in the table in failures.h. It is empty if no single remedy fits.
     std::string fix = {};
-    // The first affected pod by name, so that the status does not depend on the pods' order.
+    // The alphabetically first affected pod, so that the status does not depend on the pods' order.
     std::string pod = {};
     std::string node = {};
-    bool permanent = false;  // see Failure::permanent
+    bool permanent = false;  // whether an image pull failed in a way that retries cannot fix
 
     api::CauseStatus published(const std::string& tier) const;
     std::string text(const std::string& tier) const;
@@ -52,8 +51,7 @@ struct Workload {
     std::vector<const base::Json*> pendingClaims;  // the pending PVCs of `pods`
     // Every pod that serves, whatever its revision.
     std::vector<const base::Json*> readyPods;
-    // Whether the workload's controller has seen the last change. Until then its status says
-    // nothing.
+    // Whether the workload's controller has seen the last change. Until then the status is stale.
     bool upToDate = false;
 };
 
@@ -64,9 +62,9 @@ std::optional<Cause> rootCause(const Workload& workload);
 // Returns why a single pod does not serve, or nothing if it is ready.
 std::optional<Cause> causeOfPod(const base::Json& pod);
 
-// Whether the object's status does not explain its problem, as with a pod that is merely starting
-// or unready, a StatefulSet whose pods are refused, or a pending PVC. The caller then adds the
-// object's events under the key `events`, as a list of {"reason": ..., "message": ...}.
+// Whether Kubernetes Events are needed to explain the object's problem, because its status does
+// not. Examples are a starting or unready pod, a StatefulSet whose pods are refused, and a pending
+// PVC. The caller then adds a list of {"reason": ..., "message": ...} to the object, as `events`.
 bool needsEvents(const base::Json& object);
 
 }  // namespace plan

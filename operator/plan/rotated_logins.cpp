@@ -12,7 +12,6 @@
 
 namespace plan {
 
-// The purpose of an application's password is the name of its tier, or of its Redis set.
 std::string rotatedWith(const std::string& purpose) {
     if (purpose == kDatabaseTier || purpose == kPoolerTier) {
         return kDatabaseTier;

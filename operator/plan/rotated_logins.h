@@ -1,7 +1,7 @@
-// Records that `rotate` has replaced the passwords of a tier. The passwords that the operator
-// derives are outdated from then on, so a Secret that has to be generated again gets a random one.
-// The record is an empty ConfigMap. Like the Secrets it has no owner, and is deleted with the
-// namespace.
+// Records that `kubectl scalableapp rotate` has replaced a tier's passwords. The operator normally
+// recreates a lost Secret by deriving the password from its own key. After a rotation, that would
+// bring back the old password, so with this record it uses a random one. The record is an empty
+// ConfigMap. Like the Secrets, it has no owner and is deleted with the namespace.
 #pragma once
 
 #include <set>
@@ -17,15 +17,14 @@ namespace plan {
 // Secrets.
 inline constexpr const char* kSecretChangedAnnotation = "scalableapp.dev/secret-changed";
 
-// Returns the value of `rotate --tier` that replaces the password of this purpose, or "" if none
-// does.
+// Returns the tier whose rotation (`rotate --tier`) replaces the password named `purpose`, or "".
 std::string rotatedWith(const std::string& purpose);
 
 std::string rotationRecordName(const std::string& app, const std::string& tier);
 base::Json rotationRecord(const api::ScalableApp& app, const std::string& tier);
 
-// Returns the tiers whose servers show that they were rotated. This covers rotations by the 0.8
-// plugin, which writes no record.
+// Returns the tiers whose servers show that their passwords were rotated. This detects rotations by
+// version 0.8 of the plugin, which creates no ConfigMap to record them.
 std::set<std::string> visiblyRotatedTiers(const api::ScalableApp& app, const Observed& observed);
 
 }  // namespace plan

@@ -1,10 +1,10 @@
 // Decides which pods the application's public Service selects.
 //
-// The Service selects the outermost tier that is in the spec and serves. It switches to a new tier
-// only when all of that tier's pods are ready, and the previous tier is removed only after the
-// switch. When no load balancer is left, it selects the web pods (except in maintenance), because
-// less resilience is better than no response. With an edge tier, the edges use a second Service,
-// <app>-origin, which selects what the public Service would select without them.
+// Requests pass through edges, load balancers and web pods. The Service selects the first of these
+// tiers that is in the spec and serves. It switches to a new tier only when all of that tier's pods
+// are ready, and the previous tier is removed only after the switch. When no load balancer is left,
+// it selects the web pods (except in maintenance): less resilience is better than no response.
+// Edges send to a second Service, <app>-origin, which selects the next tier by the same rules.
 #pragma once
 
 #include <cstdint>
@@ -18,8 +18,7 @@
 
 namespace plan {
 
-// With the value "true", this annotation marks a ScalableApp that shares a host with another on
-// purpose.
+// The value "true" marks a ScalableApp that shares a host name with another one on purpose.
 inline constexpr const char* kSharedHostAnnotation = "scalableapp.dev/shared-host";
 
 inline constexpr int64_t kPublicPort = 80;
@@ -47,16 +46,16 @@ base::Json publicService(const api::ScalableApp& app, const Observed& observed);
 // Returns the Service <app>-origin, through which the edges reach the tier behind them.
 base::Json originService(const api::ScalableApp& app, const Observed& observed);
 
-// Returns until when terminating load balancers, which get no more updates, may send requests to
-// web pods. Returns nothing if there are no such load balancers.
+// Returns the time until which terminating load balancers may send requests to web pods, or nothing
+// if none is terminating. A terminating load balancer does not notice the removal of a web pod.
 std::optional<base::WallTime> webTrafficEndsAt(const api::ScalableApp& app,
                                                const Observed& observed);
 
-// Whether a load balancer pod is terminating, or will be once their rollout reaches it.
+// Whether a load balancer pod is terminating, or is about to be replaced by a rollout.
 bool balancersAreReplaced(const api::ScalableApp& app, const Observed& observed);
 
-// Whether the web tier's leaving Deployments may be removed, because the others have their capacity
-// and no load balancer sends them requests.
+// Whether the web Deployments that the spec no longer needs may be removed. The remaining ones must
+// have taken over their capacity, and no load balancer may still send requests to their pods.
 bool mayLeave(const api::ScalableApp& app, const Observed& observed, const Handover& handover);
 
 }  // namespace plan

@@ -33,13 +33,13 @@ constexpr auto kRestartObstacles = std::to_array<std::pair<const char*, const ch
     {"DatabaseImported", api::kFalse},
 });
 
-// The conditions that protect the data but do not affect Ready. None may be False before a restart
-// or after it.
+// The conditions that report on replicas and backups, which Ready does not cover. While one is
+// False, no restart begins, and a running restart does not count as finished.
 constexpr std::array kRedundancyConditions{"ReplicationHealthy", "ShardsReplicated",
                                            "ArchiveHealthy", "ShardsBackedUp"};
 
-// How long the WAL archive is watched after a restart. A broken archive shows only once WAL has
-// waited for 90 s.
+// How long the condition ArchiveHealthy is watched after a restart. Broken archiving shows in that
+// condition only once a WAL segment has waited for 90 s.
 constexpr std::chrono::seconds kArchiveTrial{120};
 
 bool isServerReport(const TierReport& report) {
@@ -53,7 +53,7 @@ bool hasRunningBackup(const TierReport& report) {
                                [](const auto& cluster) { return cluster.backup->running; });
 }
 
-// A tier that lacks a safety fix.
+// A tier whose pods must restart to get a fix against wrong results, data loss or a leak.
 struct UnfixedTier {
     std::string name;
     std::set<std::string> harms;
@@ -76,7 +76,8 @@ class SafetyRestart {
 
     SafetyRestartStep step() {
         const auto requested = requestedWorkloads();
-        // A StatefulSet that is replaced during the restart loses the request's annotation.
+        // A restart can be under way although `requested` is empty, because a recreated StatefulSet
+        // loses the annotation that requested the restart.
         const bool isUnderWay = was(kSafetyRestartFailed) || !requested.empty() ||
                                 (was(kSafetyRestartRunning) && unfixedTiers().empty());
         if (isUnderWay && !hasRecovered(requested)) {
@@ -115,7 +116,7 @@ class SafetyRestart {
         return out;
     }
 
-    // Returns the tiers in the order of `restart`, which has the database before its pooler.
+    // Returns the tiers that lack a safety fix, in restart order: the database before its pooler.
     std::multimap<int, UnfixedTier> unfixedTiers() const {
         std::multimap<int, UnfixedTier> out;
         for (const auto& report : reports_) {
@@ -140,8 +141,7 @@ class SafetyRestart {
         return out;
     }
 
-    // Returns the servers' workloads whose restart was requested during the application's current
-    // turn.
+    // Returns the servers' workloads that were asked to restart since this safety restart began.
     std::vector<const Json*> requestedWorkloads() const {
         std::vector<const Json*> out;
         if (!was(kSafetyRestartRunning) && !was(kSafetyRestartFailed)) {
@@ -169,8 +169,8 @@ class SafetyRestart {
         return nullptr;
     }
 
-    // The backup pods restart with the database's members. They are checked directly, because their
-    // failure affects no condition at once, not even Ready.
+    // Whether the backup pods, which restart together with the database pods, are ready. They need
+    // their own check, because no condition shows their failure at once, not even Ready.
     bool backupPodsAreReady() const {
         return std::ranges::all_of(observed_.children, [](const Json& child) {
             const auto tier = tierOf(child);
@@ -192,8 +192,8 @@ class SafetyRestart {
                });
     }
 
-    // Whether the restart has finished and the servers work. Ready is not required, so that one
-    // team's broken release does not hold up every other team.
+    // Whether the restart has finished and the servers work. Ready is not required, because an
+    // application's own bug can keep it False, and other applications wait for this restart.
     bool hasRecovered(const std::vector<const Json*>& requested) const {
         const auto works = [](const TierReport& report) {
             const auto& state = report.state;
@@ -211,9 +211,9 @@ class SafetyRestart {
                (having("Ready", api::kTrue) != nullptr || std::ranges::all_of(reports_, works));
     }
 
-    // Whether the restart has passed the progress deadline. The condition Stalled is not enough,
-    // because it misses failures that do not affect Ready, and a template that the API server
-    // refuses.
+    // Whether the restart has taken longer than `progressDeadlineSeconds`. The condition Stalled
+    // does not cover two cases: a failure that leaves Ready True, and a new pod template that the
+    // API server refuses.
     bool isOverdue(const std::vector<const Json*>& requested) const {
         const auto* ready = api::findCondition(conditions_, "Ready");
         auto since = began_;
@@ -273,7 +273,7 @@ class SafetyRestart {
                 }
             }
         }
-        // The user's own jobs do not count: with a dense schedule, one of them always runs.
+        // Wait for running Jobs, except the user's own. With a dense schedule, one always runs.
         for (const auto& child : observed_.children) {
             if (base::viewAt(child, "/kind") == "Job" && tierOf(child) != kJobsTier &&
                 !isFinished(child)) {
@@ -311,8 +311,8 @@ class SafetyRestart {
         }
     }
 
-    // Requests the restart of a tier. The annotation's value is the time at which the turn began,
-    // so repeating the request restarts nothing twice.
+    // Requests the restart of a tier by annotating its workloads. The annotation's value is always
+    // the time at which this safety restart began, so a repeated request has no effect.
     void request(const UnfixedTier& tier, const std::string& lacking) {
         if (was(kSafetyRestartRunning)) {
             for (const auto* workload : tier.workloads) {
@@ -346,7 +346,7 @@ class SafetyRestart {
     const std::vector<TierReport>& reports_;
     const Observed& observed_;
     api::Conditions& conditions_;
-    const api::Condition* recorded_;  // the condition in the last status, or null
+    const api::Condition* recorded_;  // the condition SafetyFixPending in the last status, or null
     base::WallTime began_;
     SafetyRestartStep out_;
 };

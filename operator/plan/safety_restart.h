@@ -1,13 +1,14 @@
-// Restarts the servers and poolers that lack a safety fix, as `kubectl scalableapp restart` would:
-// one tier at a time, by annotating its workloads.
+// Restarts the servers and poolers whose pods predate a SafetyFix, a change that prevents a wrong
+// result, a loss or a leak. Like `kubectl scalableapp restart`, it annotates one tier at a time.
 //
-// The reason of the condition SafetyFixPending records the restart's state. reconcile::RestartTurns
-// reads that reason from all applications, and answers with Environment::restartTurn.
+// Applications take turns: reconcile::RestartTurns reads the condition SafetyFixPending of all of
+// them, and sets Environment::restartTurn. The condition's reason gives the application's state:
 //
-//   SafetyRestartDelayed  the application is unhealthy or busy, and needs no turn
-//   SafetyRestartQueued   it waits for its turn; SafetyRestartsHalted while another has failed
+//   SafetyRestartDelayed  unhealthy or busy, so it does not queue for a turn
+//   SafetyRestartQueued   waiting for its turn
+//   SafetyRestartsHalted  waiting, because the restart of another application has failed
 //   SafetyRestartManual   the application's team has to restart it
-//   SafetyRestartRunning  it has the turn, which is stored before the first restart is requested
+//   SafetyRestartRunning  it has the turn; this is stored before the first restart is requested
 //   SafetyRestartFailed   it stalled or was paused in the restart, and has not recovered since
 #pragma once
 
@@ -37,8 +38,8 @@ struct SafetyRestartStep {
     std::optional<std::chrono::milliseconds> requeueAfter = {};
 };
 
-// Advances the restart, and sets or removes SafetyFixPending in `conditions`, which must hold the
-// other conditions of this plan.
+// Advances the restart, and sets or removes SafetyFixPending in `conditions`. Call it after the
+// other conditions are set, because it reads them.
 SafetyRestartStep stepSafetyRestart(const api::ScalableApp& app,
                                     const std::vector<TierReport>& reports,
                                     const Observed& observed, api::Conditions& conditions);

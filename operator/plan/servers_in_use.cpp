@@ -36,7 +36,7 @@ struct DroppedServer {
     std::string part;  // the server's name in messages, as users know it from the spec
     std::vector<const Json*> objects;
     std::function<bool(const std::string& secret)> isBoundBy;
-    std::vector<const Json*> alongside = {};  // further clusters and backups that stay with it
+    std::vector<const Json*> alongside = {};  // the database's shard clusters and backups
     bool hasData = true;
 };
 
@@ -46,8 +46,8 @@ auto isOneOf(std::vector<std::string> names) {
     };
 }
 
-// Returns the cache tier's objects except those of one Redis set. The two sets share the tier and
-// its NetworkPolicy.
+// Returns the cache tier's objects except those of `set`. The tier holds two sets of Redis pods,
+// for the cache and for sessions, which share a NetworkPolicy.
 std::vector<const Json*> cacheObjectsExcept(std::string_view set, const Observed& observed) {
     auto out = childrenOf(observed, kCacheTier);
     std::erase_if(out, [&](const Json* child) {
@@ -150,13 +150,13 @@ bool mayHaveUnseenOldPods(const Json& object, const std::vector<const Json*>& pr
                countAt(&object, "/metadata/generation");
 }
 
-// Describes what a dropped server waits for, as a clause that follows "until". Returns "" if
-// nothing uses the server.
+// Describes how long a server that was removed from the spec has to stay, as a clause that follows
+// "until". Returns "" if it can be deleted now.
 std::string endOfUse(const DroppedServer& server, const Observed& observed,
                      const std::vector<Intent>& intents) {
-    // A reference in the spec itself keeps only a server without data, because no rollout ends such
-    // a reference. A server with data must not keep running without backups and checks, and then be
-    // removed at some unrelated moment.
+    // If the spec still refers to the removed server's Secret, new pods will keep using the Secret.
+    // That keeps only a server without data (the pooler). A server with data would run on without
+    // backups and checks, and then be deleted at some unrelated moment.
     const auto planned = secretsOfPrograms(intents);
     if (const auto named = std::ranges::find_if(planned, server.isBoundBy);
         named != planned.end() && !server.hasData) {
@@ -190,8 +190,8 @@ std::vector<ServerInUse> droppedServersInUse(const ScalableApp& app, const Obser
                                              const std::vector<Intent>& intents) {
     std::vector<ServerInUse> out;
     for (auto& server : droppedServers(app, observed)) {
-        // A server without a workload is not kept, so a user can remove it sooner by deleting the
-        // workload.
+        // A server is kept only while its StatefulSet or Deployment exists, so a user can delete
+        // that object to remove the server sooner.
         const auto* workload = liveWorkloadIn(server.objects);
         if (workload == nullptr || hasNeverRun(server.objects)) {
             continue;

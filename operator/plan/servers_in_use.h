@@ -1,8 +1,8 @@
-// Keeps a server that is no longer in the spec while a pod of the application still uses its
-// Secret.
+// Keeps a server, such as the database, that was dropped from the spec while a pod of the
+// application still uses the server's Secret.
 //
-// release/outgoing.h keeps the servers that a stored release needs. This file covers the other
-// pods: those of an earlier candidate release, a running job, and the clients of a dropped pooler.
+// release/outgoing.h keeps servers for the release that is being replaced. This file covers other
+// pods: those of a superseded rollout, running jobs, and the clients of a dropped pooler.
 #pragma once
 
 #include <vector>

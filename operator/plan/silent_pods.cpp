@@ -21,7 +21,7 @@ void warnOfSilentPods(const std::vector<const base::Json*>& readyPods, const std
         if (since == observed.silentSince.end()) {
             continue;
         }
-        // The time before the pod became ready does not count as silence.
+        // Unanswered polls count only from the time when the pod became ready.
         base::WallTime began = since->second;
         const auto* ready = api::conditionOf(*pod, "Ready");
         if (base::WallTime changed;

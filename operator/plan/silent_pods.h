@@ -8,7 +8,8 @@
 
 namespace plan {
 
-// `poll` is the prefix of the poll ids, which have the form "`poll`/POD". Also sets `requeueAfter`.
+// Adds a warning to `state` for each pod that has not answered the operator's periodic request
+// named `poll` for 15 s. Schedules a reconcile for when the next pod would reach that limit.
 void warnOfSilentPods(const std::vector<const base::Json*>& readyPods, const std::string& poll,
                       const Observed& observed, TierState& state);
 

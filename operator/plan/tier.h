@@ -21,8 +21,8 @@ namespace plan {
 
 struct TierIntents {
     std::vector<base::Json> objects;
-    // The Secrets that may be missing (stateful/secrets.h). List only those, because each costs a
-    // request.
+    // The Secrets to create. List only those that may be missing (stateful/secrets.h), because each
+    // costs an API request.
     std::vector<SecretIntent> secrets = {};
     // Commands for the tier's pods, sent once its objects are applied. The next reconcile sees the
     // result.
@@ -31,15 +31,15 @@ struct TierIntents {
     std::vector<AnnotationPatch> annotations = {};
     std::vector<Patch> patches = {};
     std::vector<EventIntent> events = {};
-    // StatefulSet pods to delete, so that they are recreated with the current template. A
-    // StatefulSet in this list is deleted without its pods, which its successor adopts.
+    // StatefulSet pods to delete, so that they are recreated with the current template. The list
+    // may also hold a StatefulSet. It is deleted without its pods, and its replacement adopts them.
     std::vector<const base::Json*> replaced = {};
     // Children that are no longer planned, but have to stay unchanged for now.
     std::vector<const base::Json*> staying;
     // Set if the tier cannot be built from this spec. Its existing objects then stay unchanged.
     std::optional<Cause> problem;
-    // Set if one set, cluster or worker cannot be built. The other fields cover the rest and are
-    // carried out, but no object of the tier is removed until the spec is corrected.
+    // Set if only a part of the tier, such as one worker or database cluster, cannot be built. The
+    // other parts are applied, but no object of the tier is removed until the spec is corrected.
     std::optional<Cause> problemOfPart = {};
     // When to reconcile again, because the intents may change with time alone.
     std::optional<std::chrono::milliseconds> requeueAfter = {};
@@ -50,13 +50,13 @@ using api::SinglePoint;
 
 // A report of something that works, but not as the user would assume. It does not affect Ready.
 struct Warning {
-    std::string reason;   // in CamelCase
+    std::string reason;
     std::string message;  // includes the remedy
     std::string pod = {};
     std::string key = {};  // tells apart warnings with the same reason
 };
 
-// The image that a tier runs instead of a default image that cannot use its data.
+// The image that a tier keeps running because the new default image cannot use its stored data.
 struct KeptImage {
     std::string image;
     std::string step;  // what the user can do to get the default image
@@ -79,17 +79,18 @@ inline constexpr const char* kScalingToZero = "ScalingToZero";
 struct TierState {
     bool serving = false;  // the tier has at least the requested capacity
     bool settled = false;  // nothing is left to do: no rollout, no missing pod
-    // Whether the tier would serve, but refuses new work until the application has caught up.
+    // Whether the tier is up but refuses new work, as RabbitMQ does in a memory alarm. A migration
+    // may start anyway.
     bool backpressure = false;
-    // Whether the tier serves, but still lacks a part of the spec that a migration may need.
+    // Whether migrations must wait although the tier serves, as during a database upgrade.
     bool preparing = false;
     // Whether the tier's current work has its own timeout, so that `progressDeadlineSeconds` does
     // not apply.
     bool hasOwnTimeout = false;
     std::string progress;  // a short text, such as "2 of 3 pods ready"
-    std::string doing;     // the reason while not settled, such as "RollingOut"
+    std::string doing;     // the condition's reason until `settled`, such as "RollingOut"
     std::optional<Cause> cause;
-    api::TierSummaries summary;  // the tier sets its own part, and its part of `effective`
+    api::TierSummaries summary;  // the tier's parts of `status` and of `status.effective`
     std::vector<api::SetStatus> sets;
     std::vector<api::OperationStatus> operations;
     std::vector<SinglePoint> singlePoints;
@@ -99,8 +100,8 @@ struct TierState {
     std::vector<EventIntent> events;
     // When to reconcile again, because the state may change with time alone.
     std::optional<std::chrono::milliseconds> requeueAfter;
-    // A shorter interval for the tier's polls, except the reusable ones, while it waits for a
-    // change.
+    // A shorter interval for polling the tier's pods while the tier waits for a change. Polls with
+    // PodRequest::reusable keep their own interval.
     std::optional<std::chrono::milliseconds> pollEvery;
 };
 
@@ -114,9 +115,9 @@ struct Hop {
 };
 
 struct HopEvidence {
-    const base::Json& app;  // the ScalableApp, for its spec
+    const base::Json& app;
     const api::AppStatus& status;
-    int64_t pods = 0;  // the number of the tier's pods
+    int64_t pods = 0;
     int64_t readyPods = 0;
     bool restWorks = true;   // whether the hops behind this one work
     std::string image = {};  // the image of a ready pod; empty if none is ready
@@ -125,26 +126,26 @@ struct HopEvidence {
 // The connection details that a tier gives the application's pods: one Secret, which is mounted
 // under /bindings/<type> and passed as environment variables.
 struct Binding {
-    std::string type;    // such as "database"
-    std::string secret;  // the Secret's name
+    std::string type;  // such as "database"
+    std::string secret;
     // Environment variables, each with the key of the Secret that has its value.
     std::vector<std::pair<std::string, std::string>> environment;
     // Variables with literal values. Values that may change belong here, because an existing Secret
     // is never updated.
     std::vector<std::pair<std::string, std::string>> values = {};
-    // If `secret` points to a pooler, `directSecret` is the Secret that migrations get instead, and
-    // all pods get the variables in `directEnvironment` from it.
+    // If `secret` points to a pooler, `directSecret` points to the database itself, and migrations
+    // use it instead. All pods also get the variables in `directEnvironment` from `directSecret`.
     std::string directSecret = {};
     std::vector<std::pair<std::string, std::string>> directEnvironment = {};
-    // A Secret whose `ca.crt` is added to the mounted files. It may be empty.
+    // The name of a Secret whose `ca.crt` is added to the mounted files, or "" for none.
     std::string caSecret = {};
-    // The HOST:PORT addresses of the tier's servers that have a NetworkPolicy.
+    // The HOST:PORT of the tier's servers. Migration and job pods wait until they can connect.
     std::vector<std::string> addresses = {};
     bool mounted = true;  // false: only as environment variables
 };
 
-// The advice for one reason. In `text`, the placeholders $NS, $APP, $PODS (the selector of the
-// tier's pods) and $WEB (that of the web pods) are filled in.
+// The advice that users get for one condition reason. In `text`, $NS, $APP, $PODS (the selector of
+// the tier's pods) and $WEB (the selector of the web pods) are filled in.
 struct Remedy {
     const char* reason;
     const char* text;  // includes the command to run, if there is one
@@ -165,10 +166,10 @@ struct StatusMetric {
     std::map<std::string, double> (*values)(const api::AppStatus& status);
 };
 
-// A counter metric that adds up counters of the pods. Its label distinguishes the series.
+// A metric that sums a counter over the tier's pods. Each Series has its own `value` of `label`.
 struct CountMetric {
     struct Series {
-        const char* value;           // the label's value
+        const char* value;
         const char* counter;         // the name of the pods' counter
         const char* less = nullptr;  // another counter, which is subtracted
     };
@@ -178,7 +179,7 @@ struct CountMetric {
     std::vector<Series> series;
 };
 
-// Describes a tier that forwards requests. While it cannot, Services select the tier behind it.
+// Describes a tier that forwards requests. While it is unavailable, Services bypass it.
 struct ProxyRole {
     const char* behind;  // the name of the tier behind the proxy
     // Whether all of the proxy's pods are current and ready, so that a Service may switch to them.
@@ -192,16 +193,18 @@ struct Tier {
     const char* name;
     const char* condition;                    // the type of its condition, such as "WebReady"
     std::optional<TierPods> pods = {};        // unset if the tier has no pods
-    std::optional<TierDiagram> diagram = {};  // unset if the live page omits the tier
+    std::optional<TierDiagram> diagram = {};  // unset if the plugin's web page omits the tier
     const char* field = nullptr;              // the tier's path in the spec, if not `name`
     std::vector<const char*> alsoSets = {};   // other condition types that the tier may set
-    // Whether the tier's functions get a held-back release instead of the release that serves.
+    // A new release may have to wait, for example for its migration. If true, this tier's functions
+    // already get the new release meanwhile. If false, they get the release that still serves.
     bool plansCandidate = false;
     bool (*wanted)(const api::ScalableApp& app);
     TierIntents (*intents)(const api::ScalableApp& app, const Observed& observed);
     TierState (*state)(const api::ScalableApp& app, const Observed& observed);
-    // Adds to `out` the facts that the last status lacks but the children or their answers show
-    // (common/lost_status.h). It runs first, even if the tier is not wanted, and may be null.
+    // Rebuilds a lost status in `out` from the objects and pods, as after a restore (see
+    // common/lost_status.h). It runs before the other functions, even if the tier is not wanted.
+    // May be null.
     void (*recover)(const api::ScalableApp& app, const Observed& observed,
                     api::AppStatus& out) = nullptr;
     // Returns the children that have to stay for now although the tier is no longer wanted. May be
@@ -212,23 +215,22 @@ struct Tier {
     // (stateful/data_image.h). It is null for a tier without data.
     std::optional<KeptImage> (*keptImage)(const api::ScalableApp& app,
                                           const Observed& observed) = nullptr;
-    // Returns the tier's hop. A null function or an empty result means that requests do not pass
-    // the tier.
+    // Returns the tier's step on a request's path. If the function is null or returns nothing,
+    // requests do not pass the tier.
     std::optional<Hop> (*hop)(const HopEvidence& seen) = nullptr;
-    bool outside = false;  // requests pass this tier before the application's Service
+    bool outside = false;  // true if the tier is in front of the application's Service
     std::optional<ProxyRole> proxy = {};
     // The name of a container port that the operator may probe, in pods that a Service routes to
     // (unreachable.h). It is null if the tier has no such pods.
     const char* probePort = nullptr;
-    // Returns the polls whose answers the tier needs. May be null. Tiers share a poll by using the
-    // same id.
+    // Returns the polls (repeated read requests to pods) whose answers the tier needs. May be null.
+    // Tiers share a poll by using the same id.
     std::vector<PodRequest> (*polls)(const api::ScalableApp& app,
                                      const Observed& observed) = nullptr;
     // Reads each pod's counters from the answers to the polls. May be null.
     std::map<std::string, Counts> (*counts)(const Observed& observed) = nullptr;
-    // Whether the recent counts of all the tier's pods indicate a problem. Only a change of the
-    // result causes a reconcile, so counters that grow with ordinary traffic cause none. May be
-    // null.
+    // Whether the recent counter increases of the tier's pods indicate a problem. Only a change of
+    // the result causes a reconcile, so ordinary traffic causes none. May be null.
     bool (*countsAreAlarming)(const Counts& lately) = nullptr;
     std::vector<CountMetric> countMetrics = {};
     std::vector<ConditionMetric> conditionMetrics = {};
@@ -239,24 +241,22 @@ struct Tier {
     std::vector<Remedy> remedies = {};
 };
 
-// The result of one tier in one plan.
 struct TierReport {
     const Tier* tier = nullptr;
     TierState state;
     bool restartPending = false;
     bool isRefused = false;       // the tier, or a part of it, cannot be built from the spec
-    bool podsAreApplied = false;  // the tier's workloads match their intents
-    bool podsAreSettled = false;  // `state.settled` as the tier itself reported it
-    // Whether the tier's pods run the release before a held one, or serve only the outgoing
-    // release. Their problems then do not stall the current generation.
+    bool podsAreApplied = false;  // the tier's workloads match the desired objects
+    bool podsAreSettled = false;  // `state.settled` as Tier::state returned it
+    // Whether the tier's pods belong only to a release older than the spec's. Their problems then
+    // do not set the Stalled condition for the current generation.
     bool runsEarlierRelease = false;
-    // Whether the cause concerns a server that this generation replaces or removes, which may fix
-    // it.
+    // Whether `state.cause` concerns a server that the current spec replaces or removes, so that
+    // the problem may go away.
     bool causeIsOutdated = false;
-    std::optional<base::WallTime> stepBeganAt = {};  // the start of the current step (progress.h)
+    std::optional<base::WallTime> stepBeganAt = {};  // when the tier's current wait began
 };
 
-// Whether the tier is the web tier or the workers tier.
 bool runsRelease(const Tier& tier);
 
 const std::vector<Tier>& tiers();

@@ -9,15 +9,14 @@
 
 namespace plan {
 
-// The default rank. The plugin sorts its lists by rank, because their order differs from the order
-// in which tiers are planned.
+// The default sort position of a tier in the plugin's lists, after all tiers that set a rank.
 inline constexpr int kLastRank = 100;
 
 enum class PodRole : std::uint8_t {
     Program,  // the application's own long-running programs; `restart` rolls them by default
     Task,     // the application's own programs that run to completion
     Server,   // servers that programs log in to; restarted on request, in a safe order
-    Support,  // all other pods; of these, `restart` offers only the proxies
+    Support,  // all other pods; the command `restart` accepts only the proxies among them
 };
 
 struct TierPods {
@@ -27,21 +26,21 @@ struct TierPods {
     int restartRank = kLastRank;  // the position among the values of `restart --tier`
 };
 
-// A row in the diagram of the plugin's live page.
+// A row in the diagram of tiers on the status web page that `kubectl scalableapp open` serves.
 struct TierRow {
     std::string title;
     std::string engine;
-    std::string set = {};      // the ID in status.sets; empty: all pods of the tier
-    bool hasPrimary = false;   // the row is down while the primary of its set does not serve
+    std::string set = {};      // the row's entry in `status.sets`; empty: all pods of the tier
+    bool hasPrimary = false;   // if true, the row is shown as down unless the set's primary serves
     std::string cluster = {};  // the number of the database cluster whose shards the row lists
 };
 
 struct TierDiagram {
     int rank = kLastRank;
-    // The tiers that may send traffic to this tier, all of a lower rank. The first one that has a
-    // row is shown as the sender.
+    // The tiers that may send traffic to this tier. Each must have a lower `rank`. The diagram
+    // connects this tier to the first of them that the application has.
     std::vector<const char*> after = {};
-    // `app` is the ScalableApp, for its spec.
+    // Returns the tier's rows in the diagram. `app` is the ScalableApp.
     std::vector<TierRow> (*rows)(const base::Json& app, const api::AppStatus& status) = nullptr;
 };
 

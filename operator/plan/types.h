@@ -1,4 +1,4 @@
-// The input and the output of a plan (plan.h).
+// The planner's input (Observed, the state of the cluster) and output (Plan, the changes to make).
 #pragma once
 
 #include <chrono>
@@ -28,13 +28,14 @@ enum class Presence { Unknown, There, Missing };
 struct GatewaySettings {
     int64_t httpPort = 80;
     int64_t httpsPort = 443;
-    bool routeTimeouts = false;  // a controller without timeout support refuses such a route
+    bool routeTimeouts = false;  // routes may set `timeouts`, which some controllers refuse
 };
 
-// A change of a tier's pods that prevents a wrong result, a loss or a leak (safety_fixes.cpp).
+// A fix in a new operator version that changes a tier's pods to prevent wrong results, data loss or
+// a leak. safety_fixes.cpp lists these fixes.
 struct SafetyFix {
     std::string tier;
-    std::string release;  // the first version that has the fix
+    std::string release;  // the first operator version that has the fix
     std::string harm;     // what can happen without the fix
     // Whether a workload of the tier needs the fix. If the function is null, every workload does.
     bool (*affects)(const api::ScalableApp& app, const base::Json& workload) = nullptr;
@@ -67,18 +68,19 @@ struct Environment {
     std::map<std::string, std::string> configVersions = {};
     // The Secrets and ConfigMaps that the pods use and that are known not to exist.
     std::set<std::string> missingConfig = {};
-    // The other applications in the namespace that serve one of this application's addresses, by
-    // address.
+    // For each host name of this application, the other applications in the namespace that serve it
+    // too.
     std::map<std::string, std::set<std::string>> sharedAddresses = {};
-    // For a copy, the names of the NetworkPolicies that undo its isolation (opening_policies.h).
+    // For a copy of an application, the NetworkPolicies that undo its isolation
+    // (opening_policies.h).
     std::vector<std::string> openingPolicies = {};
     std::string policiesProblem = {};  // why the NetworkPolicies could not be listed
 
     bool resizeInPlace = false;     // the resources of running pods may be changed
     std::string patroniImage = {};  // the image that provides Patroni; empty: the default
     std::string bucketImage = {};   // the image with versitygw and restic; empty: the default
-    // The NetworkPolicy peers that may read the proxies' metrics. If null, proxies get no
-    // NetworkPolicy.
+    // The NetworkPolicy peers that may read the metrics of load balancers and edges. If null, those
+    // two tiers get no NetworkPolicy.
     base::Json metricsReaders = nullptr;
     // Peers that may read the metrics of databases, poolers, caches and queues.
     base::Json scrapers = base::Json::array();
@@ -100,8 +102,8 @@ struct PodAnswer {
     bool tooLong = false;  // the body was cut off at `mostBytes`
 };
 
-// Returns the part of an answer that a plan depends on. It runs on the poller's thread, long after
-// the plan, so it must be pure and capture by value.
+// A function that returns the part of a pod's answer that a plan depends on. It runs on the
+// poller's thread, long after the plan, so it must be pure and capture by value.
 using Digest = std::function<std::string(const PodAnswer&)>;
 
 // The numbers of requests at one pod since its start.
@@ -114,13 +116,13 @@ struct RequestTotals {
 struct RequestRates {
     static constexpr std::chrono::seconds kOver{2};
 
-    double pending = 0;  // the gauge's latest reading
+    double pending = 0;  // the latest reading of the Gauge; a count, not a rate
     double arriving = 0;
     double served = 0;
-    // The lowest arrival rate of three intervals in a row. A spike of one second affects at most
-    // two.
+    // The lowest arrival rate of the last three intervals between readings. A spike of one second
+    // affects at most two intervals, so it does not raise this rate.
     double leastArriving = 0;
-    // The rates in the minute before those three intervals.
+    // The request rates in the minute before the three intervals of `leastArriving`.
     double arrivingBefore = 0;
     double servedBefore = 0;
 };
@@ -131,15 +133,15 @@ struct Level {
     // The highest mean within the last `peakOver`. It is empty until the gauge has been read for
     // that long.
     std::optional<double> peak = {};
-    std::optional<RequestRates> rates = {};  // empty until a pod has reported for long enough
+    std::optional<RequestRates> rates = {};  // empty until enough readings have been collected
 };
 
-// A number in a poll's answers that rises and falls, such as the requests in flight. The functions
-// have the same constraints as a Digest.
+// A number in a poll's answers that rises and falls, such as the requests in flight. Its functions
+// run on the poller's thread, so they must be pure and capture by value.
 struct Gauge {
     static constexpr std::chrono::seconds kMeanOver{10};
 
-    std::string name;  // the same in the polls of all pods
+    std::string name;  // readings with the same name are added up over the pods
     std::function<std::optional<int64_t>(const PodAnswer&)> read;
     std::chrono::seconds peakOver{0};
     std::function<std::string(const Level&)> digest;  // a change of the result causes a reconcile
@@ -157,25 +159,25 @@ struct PodRequest {
     std::string path;
     std::string method = "GET";
     std::string body = {};  // the request's body, as JSON text
-    // A JSON pointer to the one string of the body in which "${password:PURPOSE}" is replaced. The
-    // rest may hold text from the spec, which must never expand to a password.
+    // A JSON pointer to the one string in `body` in which "${password:PURPOSE}" is replaced. Other
+    // strings may hold text from the spec, which must never expand to a password.
     std::string passwordAt = {};
     std::optional<Login> login = {};
     std::chrono::milliseconds within{2000};
-    // Text that every answer of the pod contains. Without it, something else has answered in the
-    // pod's place, such as a service mesh's proxy, and the pod counts as silent.
+    // Text that every answer of the pod contains. An answer without this text came from something
+    // else, such as a service mesh's proxy, and counts as no answer.
     std::string expects = {};
-    std::string tier = {};     // filled in by the planner
+    std::string tier = {};     // the sending tier; set by the planner
     size_t mostBytes = 65536;  // the size limit of the answer's body
 
     // The remaining fields apply only to polls. The poller repeats a poll between reconciles, and
     // enqueues the application when the status code or the digest changes.
     std::chrono::milliseconds every{5000};
-    Digest digest = {};  // null: the whole body is compared
+    Digest digest = {};  // extracts the part to watch for changes; null: the whole body
     // Whether a reconcile may use the poller's last answer instead of sending the poll again. Set
     // it only for an expensive poll on which no destructive step depends.
     bool reusable = false;
-    bool hasCounts = false;  // every answer is passed to Tier::counts
+    bool hasCounts = false;  // the answers contain counters, which Tier::counts reads
     std::optional<Gauge> gauge = {};
 };
 
@@ -190,12 +192,12 @@ struct ChaosRun {
 };
 
 // Everything that the operator has observed about one application. `children` has every object with
-// the application's label, including pods and ReplicaSets, with `events` added where needsEvents()
-// asks for them.
+// the application's label, including pods and ReplicaSets. A child for which needsEvents() is true
+// also has its Kubernetes events, under the key `events`.
 struct Observed {
     std::vector<base::Json> children;
     base::WallTime now;
-    // Plans the final state, by treating everything that a step would wait for as already serving.
+    // If true, the planner skips all waits for pods to serve, and so plans the final state.
     bool assumeServing = false;
     Environment environment = {};
     std::optional<ChaosRun> chaos = {};
@@ -234,10 +236,9 @@ struct SecretIntent {
     std::string authority = {};
 };
 
-// A replica count that the spec fixes. It is set with a merge patch after the intents, and only if
-// it differs. It is never part of an intent, because server-side apply removes a field that it no
-// longer sends, and a Deployment without `replicas` falls to 1. So an autoscaler that takes over
-// starts from the existing count.
+// A replica count that the spec fixes. It is set with a merge patch after the Intents are applied,
+// and only if it differs. If `replicas` were in an Intent, it would have to be removed when an
+// autoscaler takes over. Server-side apply would then reset the Deployment to 1 pod.
 struct Scale {
     std::string apiVersion;
     std::string kind;
@@ -247,8 +248,7 @@ struct Scale {
     bool operator==(const Scale&) const = default;
 };
 
-// Sets an annotation on an object of the application that the operator does not apply, such as a
-// pod.
+// Sets an annotation on an object of the application that has no Intent, such as a pod.
 struct AnnotationPatch {
     std::string apiVersion;
     std::string kind;
@@ -260,7 +260,7 @@ struct AnnotationPatch {
     bool operator==(const AnnotationPatch&) const = default;
 };
 
-// A merge patch of the labels and annotations of a child that the operator does not apply.
+// A merge patch of the labels and annotations of an object that has no Intent.
 struct MetadataPatch {
     std::string apiVersion;
     std::string kind;
@@ -269,16 +269,16 @@ struct MetadataPatch {
     base::Json metadata;  // includes the UID as the precondition
 };
 
-// A JSON patch of a child that the operator does not apply, such as a pod's resources or readiness.
-// The server may refuse it: see Observed::refusedPatches.
+// A JSON patch of an object that has no Intent, for example to change a pod's resources or
+// readiness. The API server may refuse it: see Observed::refusedPatches.
 struct Patch {
     std::string apiVersion;
     std::string kind;
     std::string namespace_;
     std::string name;
-    std::string subresource;  // may be empty
-    base::Json operations;    // RFC 6902 operations that include a test of the UID
-    std::string tier = {};    // filled in by the planner
+    std::string subresource;
+    base::Json operations;  // RFC 6902 operations that include a test of the UID
+    std::string tier = {};  // the sending tier; set by the planner
     bool operator==(const Patch&) const = default;
 };
 
@@ -288,7 +288,7 @@ struct Removal {
     std::string namespace_;
     std::string name;
     std::string uid;            // the delete's precondition
-    bool afterItsPods = false;  // the object stays until its pods have ended, so they stay observed
+    bool afterItsPods = false;  // foreground deletion, so the pods stay observed until they end
     bool leavesPods = false;    // the object's pods keep running without an owner
 };
 
@@ -308,7 +308,7 @@ struct Plan {
     std::vector<Patch> patches;                // sent once their tier's objects are applied
     std::vector<PodRequest> commands;          // also sent after their tier's objects
     std::vector<MetadataPatch> metadata;       // sent last, because nothing depends on them
-    base::Json status;                         // the whole `status`, ready to write
+    base::Json status;
     std::vector<EventIntent> events;
     std::vector<std::string> refusals;  // the parts of the spec that cannot be built, and why
     // When to reconcile again, because the plan may change with time alone, as at a deadline.

@@ -79,8 +79,8 @@ std::string groupOf(const Tier& tier, const Json& pod) {
     return owner.kind == "StatefulSet" ? std::string(owner.name) : tier.name;
 }
 
-// Returns the zones in which Kubernetes still sends traffic to a node that has missed a Lease
-// renewal.
+// Returns the zones that have a Ready pod on a node that has missed a Lease renewal. Kubernetes
+// still sends traffic to such a pod.
 std::set<std::string> suspectZones(const Observed& observed) {
     std::set<std::string> out;
     for (const auto& child : observed.children) {
@@ -92,8 +92,8 @@ std::set<std::string> suspectZones(const Observed& observed) {
     return out;
 }
 
-// Returns the pods to probe: the suspect pods, a few other pods from each suspect's group as
-// witnesses, and pods marked unreachable that may be back.
+// Returns the pods to probe: those that may be on a lost node, a few of their peers to show that
+// the operator's own network works, and pods that were marked unreachable and may be back.
 std::vector<Probe> probesOf(const ScalableApp& app, const Observed& observed) {
     const auto zones = suspectZones(observed);
     std::vector<Probe> out;
@@ -126,8 +126,9 @@ std::vector<Probe> probesOf(const ScalableApp& app, const Observed& observed) {
             out.push_back(std::move(probe));
         }
     }
-    // Proxies and servers go first, because patches are sent one at a time. A lost proxy gets a
-    // large share of all connections, and must not wait behind hundreds of web pods.
+    // The web and worker pods (`runsApplication`) go last, because pods are marked unready one at a
+    // time, in this order. A lost proxy fails a large share of all connections, so it must not wait
+    // behind hundreds of web pods.
     std::ranges::stable_partition(out, [](const Probe& probe) { return !probe.runsApplication; });
     return out;
 }

@@ -48,7 +48,7 @@ bool isShellName(const std::string& word) {
     return name == "sh" || name == "bash" || name == "ash" || name == "dash" || name == "zsh";
 }
 
-// The variables that are defined at some position in a container's `env`.
+// The variables that a `$(NAME)` can refer to at one position in a container's `env`.
 struct VariableScope {
     VariableNames names = {};
     // The name prefixes of variables that the container may get in other ways, such as `envFrom`.
@@ -87,7 +87,8 @@ class WiringCheck {
     std::vector<WiringMistake> run() {
         VariableScope shared{.names = bound_};
         shared.addSources(app_.envFrom);
-        // The shard variables are accepted by prefix, because they depend on where the shards are.
+        // Accept every variable name with a shard prefix, because the exact names depend on where
+        // the shards are.
         if (app_.database && app_.database->sharding) {
             shared.prefixes.insert(shared.prefixes.end(), {"DATABASE_SHARD", "DATABASE_DIRECT_"});
         }
@@ -151,8 +152,8 @@ class WiringCheck {
         return out;
     }
 
-    // Whether users expect the operator to set this variable for a server that it runs. Such a
-    // variable is unlikely to come from their own Secrets.
+    // Returns whether users would expect the operator to set this variable, as it describes a cache
+    // or database that the operator runs. A Secret in `envFrom` is then unlikely to define it.
     bool isExpectedOfOperator(const std::string& name) const {
         static const VariableNames kPartsOfLogin{"DATABASE_HOST",     "DATABASE_PORT",
                                                  "DATABASE_NAME",     "DATABASE_USER",
@@ -182,9 +183,10 @@ class WiringCheck {
                         ")" + (scope.lacks(use.name) ? ", and define it earlier in `env`" : ""));
     }
 
-    // Warns if a Secret seems to belong to another application, judged only by its name. That is
-    // the case if this application generates a Secret with the same suffix, and either the two
-    // applications' names are related or the key decides which server is reached.
+    // Warns if `secret` seems to belong to another application, as when "shop-test" uses
+    // "shop-database" instead of its own "shop-test-database". One more sign is required: this
+    // application's name starts with the other's, its database is restored from the other's, or
+    // `key` is a host or URI.
     void checkOwnerOfSecret(const std::string& field, const std::string& secret,
                             const std::string& key = "") {
         const auto dash = secret.rfind('-');
@@ -218,7 +220,8 @@ class WiringCheck {
 
     void checkKey(const std::string& field, const api::KeyReference& reference) {
         checkOwnerOfSecret(field, reference.name, reference.key);
-        // A copy gets no warning, because it is planned without its pooler until it has its data.
+        // A test copy of an application (`spec.copy`) gets no warning. The operator removes its
+        // pooler from the spec until the copy's data has arrived.
         if (reference.name == app_.name + "-pooler" && app_.database && !app_.database->pooler &&
             !app_.copy) {
             warn(field, "needs the Secret " + reference.name +
@@ -250,7 +253,8 @@ class WiringCheck {
         }
     }
 
-    // Warns of a path appended to a bound URL, which already ends in a database's name or number.
+    // Warns if `text` appends a path to a Redis or PostgreSQL URL that the operator sets. Such a
+    // URL already ends in the database's name or number.
     void checkUrlSuffix(const std::string& field, const std::string& text) {
         for (const auto& name : bound_) {
             const bool isRedis = name == "SESSION_URL" || name == "CACHE_URL";
@@ -269,8 +273,8 @@ class WiringCheck {
                     const VariableScope& scope) {
         const auto value = variable.value.value_or("");
         checkUrlSuffix(field, value);
-        // Spring and Quarkus expand ${NAME} themselves, and a value with several words may be a
-        // script or a template.
+        // ${NAME} causes no warning where another program may expand it. Spring and Quarkus do so,
+        // and a value with several words may be a script or a text template.
         const bool isTemplate = variable.name.starts_with("SPRING_") ||
                                 variable.name.starts_with("QUARKUS_") || hasSeveralWords(value);
         for (const auto& use : variableUsesIn(value)) {
@@ -284,8 +288,9 @@ class WiringCheck {
         }
     }
 
-    // Checks the variables and adds them to the scope, in the order that pod/environment.h gives
-    // them.
+    // Checks the variables and adds them to `scope`. A variable with `$(...)` in its value replaces
+    // an earlier one of that name and moves to the end (pod/environment.h), so its name is erased
+    // first.
     void checkVariables(const std::string& list, const std::vector<api::EnvVar>& variables,
                         VariableScope& scope) {
         for (const auto& variable : variables) {
@@ -304,8 +309,9 @@ class WiringCheck {
         }
     }
 
-    // Checks `spec.env` against the sources of all processes, because a shared variable may be
-    // meant for the one process whose `envFrom` defines what it refers to.
+    // Checks `spec.env`, which the web pods and workers share. A `$(NAME)` is accepted if the
+    // `envFrom` of the web pods or of any one worker may define NAME, because the entry may be
+    // meant for those pods alone.
     void checkShared(VariableScope& shared) {
         auto widest = shared;
         widest.addSources(app_.web.parts.envFrom);
@@ -356,8 +362,8 @@ class WiringCheck {
         }
     }
 
-    // Checks an init container or a sidecar. Its own variables come before those that it shares
-    // with the application (pod/pod_parts.h).
+    // Checks an init container or a sidecar. Its own `env` cannot refer to the application's
+    // variables: those come later in the list (pod/pod_parts.h), and `$(NAME)` sees earlier ones.
     void checkContainer(const std::string& field, const api::Container& container,
                         const VariableScope& application) {
         VariableScope scope{.patches = application.patches};
@@ -397,8 +403,8 @@ class WiringCheck {
         checkVolumeGroup(field, scope.patches);
     }
 
-    // Warns if a task mounts a writable PVC without the web pods' `fsGroup`. Migrations and jobs
-    // get the web pods' volumes, but not their patch.
+    // Warns if a migration or job mounts a writable PVC without the web pods' `fsGroup`. Migrations
+    // and jobs get the web pods' volumes, but not the web pods' `podTemplatePatch`.
     void checkVolumeGroup(const std::string& field, const std::string& patch) {
         const auto setsGroup = [](const std::string& text) { return text.contains("\"fsGroup\""); };
         if (app_.fsGroup || !setsGroup(app_.web.overrides.podTemplatePatch) || setsGroup(patch)) {

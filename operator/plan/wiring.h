@@ -1,6 +1,6 @@
-// Finds variables, commands, references and rate limits that are valid but cannot work as written.
-// The findings are only warnings, because an image or a webhook may supply what the spec lacks. No
-// message quotes a variable's value.
+// Finds settings in the spec that are valid but cannot work as written, in variables, commands,
+// references and rate limits. The findings are only warnings, because an image or an admission
+// webhook may supply what the spec lacks. No message quotes a variable's value.
 #pragma once
 
 #include <string>

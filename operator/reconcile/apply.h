@@ -1,14 +1,16 @@
 // Applies a plan to the cluster: writes the objects that differ, deletes unwanted objects, sets
-// replica counts, and annotates and patches pods.
+// replica counts, and annotates and patches pods. One call of apply() is a "pass".
 //
 //   reconcile::Applied applied = applier.apply(app->meta(), plan, seen.children, context);
 //   if (applied.retry) { return *applied.retry; }
 //
 // An object that already matches costs no request. An object that is not cached is first fetched by
-// name, because the caches hold only objects with the app label. A foreign object is changed only
-// if it is annotated for adoption (plan/adoption.h), and only once the app's own pods can serve.
-// Before the first write of a pass, the app is reread from the server. Caches lag by different
-// amounts, and nothing may be created or deleted for an app that has since been changed or deleted.
+// name, because the caches hold only objects with the app label. An object that the app does not
+// own is changed only if it is annotated for adoption (plan/adoption.h), and only once the app's
+// own pods can serve.
+//
+// Before its first write, a pass rereads the app from the API server. If the app has been changed
+// or deleted since it was cached, the plan is outdated, and the pass creates and deletes nothing.
 //
 // Thread-safe. apply() blocks while it sends its requests one at a time.
 #pragma once
@@ -38,8 +40,8 @@ inline constexpr const char* kInvalidSpec = "InvalidSpec";
 
 // A failure to apply one of an app's objects, which is reported in the app's status.
 struct Problem {
-    bool stalled = true;    // true if retrying cannot help without an outside change
-    std::string reason;     // one of the constants above
+    bool stalled = true;  // true if retrying cannot help without an outside change
+    std::string reason;
     std::string message;    // names the object and the remedy
     std::string tier = {};  // the object's tier, or empty if unknown
 };
@@ -48,26 +50,25 @@ struct Applied {
     std::vector<Problem> problems;
     // If set, the pass must end with this outcome. The cause is logged but not put into the status.
     std::optional<runtime::Outcome> retry;
-    // The pass waits for the deletion of an object, which belongs to this app or an earlier one of
-    // its name.
+    // True if this pass has to wait for an object to be deleted. The object belongs to this app or
+    // to a deleted app of the same name.
     bool waiting = false;
     // The namespace or the app is being deleted, so nothing can be created and nothing is reported.
     bool leaving = false;
-    // The app has changed since the plan was made. The next pass starts when the cache has caught
-    // up.
+    // The app has changed since it was planned. The next pass starts once the cache has caught up.
     bool outdated = false;
-    bool confirmed = false;  // the server confirmed that the app is unchanged
-    // Tiers with an object that was not applied. Their patches and commands wait, while other tiers
-    // proceed.
+    bool confirmed = false;  // this pass has reread the app and found it unchanged
+    // The tiers in which an object could not be applied. Their patches and pod commands are
+    // postponed, while other tiers proceed.
     std::set<std::string> blockedTiers;
-    // The server's reason for rejecting a patch, by tier. The app must then be planned again.
+    // The server's reason for rejecting a patch, by tier. The caller plans again with the reasons.
     std::map<std::string, std::string> refused;
-    // Fields that an apply could not change.
+    // Fields that still differ after an apply, for example because a webhook rewrites them.
     std::vector<Rewrite> rewritten;
     // The Deployments that now match the plan.
     std::vector<ConvergedObject> converged;
-    // Foreign objects that are annotated for adoption but were unknown to the plan. Adoption
-    // preserves some of their fields, so the app must be planned again.
+    // Objects that are annotated for adoption by this app, but were unknown when it was planned.
+    // Adoption preserves some of their fields, so the app must be planned again.
     std::vector<base::Json> given;
     std::vector<std::string> taken;  // the names of the objects adopted in this pass
     // The objects that this pass wrote. They are newer than the cached versions.
@@ -87,8 +88,8 @@ class Applier {
                   const runtime::ReconcileContext& context) const;
 
   private:
-    // Returns the object's tree from `seen` if it is unchanged, and otherwise parses it into
-    // `room`.
+    // Returns the object's parsed JSON. If `seen` has the same version, that entry is returned.
+    // Otherwise the object is parsed into `room`.
     static const base::Json& treeOf(const kube::Object& object, const std::vector<base::Json>& seen,
                                     base::Json& room);
 

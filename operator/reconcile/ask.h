@@ -24,7 +24,7 @@ class io_context;
 namespace reconcile {
 
 struct Question {
-    std::string address;  // the pod's address
+    std::string address;
     uint16_t port = 0;
     std::string path;
     std::string method = "GET";
@@ -48,9 +48,10 @@ struct Reply {
 };
 using OnReply = std::function<void(Reply)>;
 
-// Sends requests on an io_context, and keeps up to `mostIdle` HTTP connections open between them. A
-// request that fails on a reused connection is sent again, so use a `mostIdle` of 0 for commands.
-// Call it only from the io_context's thread, which must not run after the destructor.
+// Sends requests on an io_context, and keeps up to `mostIdle` idle HTTP connections open. A request
+// that fails on a reused connection is sent again, so set `mostIdle` to 0 for requests that must
+// not repeat. Use the client only on the io_context's thread, and stop that thread before
+// destroying the client.
 class PodClient {
   public:
     PodClient(boost::asio::io_context& io, size_t mostIdle);

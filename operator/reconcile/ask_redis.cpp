@@ -22,7 +22,8 @@ constexpr int kWrongPassword = 401;
 constexpr int kTooManyClients = 503;
 constexpr std::string_view kOkReply = "+OK\r\n";
 
-// QUIT makes the server close the connection after the last reply, so replies need no parser.
+// Builds the request. Its final QUIT makes Redis close the connection after the last reply, so the
+// client can read to the end without parsing the replies.
 std::string requestOf(const Question& question) {
     auto bulk = [](const std::string& text) {
         return "$" + std::to_string(text.size()) + "\r\n" + text + "\r\n";
@@ -35,7 +36,7 @@ std::optional<Answer> answerOf(const std::string& replies) {
     if (replies.starts_with("-WRONGPASS")) {
         return Answer{.status = kWrongPassword, .body = ""};
     }
-    const size_t frame = 2 * kOkReply.size();  // the replies to AUTH and QUIT
+    const size_t frame = 2 * kOkReply.size();  // the size of the replies to AUTH and QUIT
     if (replies.size() < frame || !replies.starts_with(kOkReply) || !replies.ends_with(kOkReply)) {
         return std::nullopt;
     }
@@ -73,8 +74,8 @@ class RedisExchange : public std::enable_shared_from_this<RedisExchange> {
     }
 
     void finish(Error failed) {
-        // A full Redis rejects the client without reading the request, so the connection may end
-        // with a reset.
+        // Check for this reply before checking `failed`. At its client limit, Redis replies without
+        // reading the request, so the connection may end with a reset.
         if (replies_.starts_with("-ERR max number of clients")) {
             done_({.answer = Answer{.status = kTooManyClients, .body = ""}, .timedOut = false});
             return;

@@ -1,5 +1,5 @@
-// The Redis protocol for askAll(). A question with the method "REDIS" has inline commands as its
-// body, each ending in CRLF, and logs in as the default user with its password.
+// Lets askAll() send requests (Questions) to Redis. Such a Question has the method "REDIS", and its
+// body holds inline commands, each ending in CRLF. Its password logs in Redis's default user.
 //
 // The answer has status 200 and the raw replies, status 401 if the login was refused, or status 503
 // if Redis has reached `maxclients`.

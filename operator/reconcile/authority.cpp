@@ -10,8 +10,8 @@
 namespace reconcile {
 namespace {
 
-// The CA must outlive the database, because the operator cannot replace a Secret and clients keep a
-// copy.
+// The CA is valid for 50 years so that it never needs renewal. The operator cannot replace the CA's
+// Secret, and clients keep a copy of the certificate.
 constexpr int kValidDays = 50 * 365;
 constexpr long kClockSkewSeconds = 86400;
 constexpr int kSerialBits = 127;

@@ -1,7 +1,7 @@
 // Detects Deployments that a user changed directly, for example with `kubectl rollout undo`, and
-// that the operator then reverted. The user would otherwise not notice the revert. A write caused
-// by a new spec or a new operator version has a different intent hash, and is not reported.
-// Thread-safe.
+// that the operator then reverted. The user would otherwise not notice the revert. A write counts
+// as a revert only if the desired object is the same as in the previous reconcile. That excludes
+// writes caused by a new spec or operator version. Thread-safe.
 #pragma once
 
 #include <map>
@@ -13,7 +13,7 @@
 
 namespace reconcile {
 
-// An object that matches the plan at the end of a pass.
+// An object that matches its desired state at the end of a reconcile.
 struct ConvergedObject {
     std::string object;  // the object's name in messages
     std::string uid;
@@ -23,14 +23,15 @@ struct ConvergedObject {
 
 class RevertTracker {
   public:
-    // Records this pass, and returns the names of the objects whose direct changes were reverted.
+    // Records one reconcile, and returns the names of the objects whose manual edits it reverted.
     std::vector<std::string> record(const kube::ObjectKey& app,
                                     const std::vector<ConvergedObject>& converged);
     void forget(const kube::ObjectKey& app);
 
   private:
     std::mutex mutex_;
-    std::map<kube::ObjectKey, std::vector<size_t>> pages_;  // fingerprints of uid and hash
+    // For each app: a hash of each Deployment's UID and desired state at the last reconcile.
+    std::map<kube::ObjectKey, std::vector<size_t>> pages_;
 };
 
 std::string changedBackText(const std::string& object, const kube::ObjectKey& app);

@@ -13,7 +13,8 @@
 
 namespace reconcile {
 
-// Returns the active run, if any. Runs that only wait or predict change nothing, and do not count.
+// Returns the active chaos run, if any. A run that is waiting, or that only forecasts the effect of
+// its faults, changes nothing and does not count.
 std::optional<plan::ChaosRun> chaosOn(const std::vector<kube::ObjectPtr>& runs, base::WallTime now);
 
 }  // namespace reconcile

@@ -20,7 +20,7 @@ namespace reconcile {
 class ConfigWatch {
   public:
     // `Users` returns the apps that a changed object affects. `Start` starts watching a kind and
-    // returns its stores, one for each watched namespace.
+    // returns the informer caches of that kind, one for each watched namespace.
     using Users = std::function<std::vector<kube::ObjectKey>(const kube::Meta& changed)>;
     using Start =
         std::function<std::vector<const runtime::Store*>(const kube::ResourceType&, Users users)>;
@@ -34,8 +34,8 @@ class ConfigWatch {
     // Returns the ConfigMaps in `needed` that are known not to exist, and registers `app` as their
     // user.
     std::set<std::string> missing(const kube::ObjectKey& app, std::set<std::string> needed);
-    // Returns the apps to reconcile after the first list, because a missing ConfigMap causes no
-    // event.
+    // Returns the apps that require a ConfigMap. They must be reconciled once the ConfigMaps have
+    // first been listed, because a missing ConfigMap causes no watch event.
     std::vector<kube::ObjectKey> appsThatNeedConfig();
 
   private:
@@ -45,7 +45,7 @@ class ConfigWatch {
     const bool secrets_;
     const Start start_;
     std::mutex mutex_;
-    std::map<std::string, std::vector<const runtime::Store*>> stores_;  // by kind
+    std::map<std::string, std::vector<const runtime::Store*>> stores_;  // caches by kind
     std::map<kube::ObjectKey, std::set<std::string>> uses_;  // the objects that each app's pods use
     // the ConfigMaps that each app requires
     std::map<kube::ObjectKey, std::set<std::string>> needs_;

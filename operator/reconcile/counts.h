@@ -26,14 +26,15 @@ class CountTracker {
     std::map<std::string, plan::Counts> record(const kube::ObjectKey& key,
                                                const api::ScalableApp& app,
                                                const plan::Observed& observed);
-    // Records one poll response between reconciles. Returns true if `Tier::countsAreAlarming` has
-    // changed.
+    // Records a poll response that arrived between reconciles. Returns true if the tier's recent
+    // counts have started or stopped indicating a problem (`Tier::countsAreAlarming`).
     bool add(const kube::ObjectKey& key, const plan::PodRequest& poll,
              const plan::PodAnswer& answer, base::WallTime now);
     void forget(const kube::ObjectKey& app);
 
   private:
-    // The readings of one counter. Its recent increase is measured from `older`.
+    // Three readings of one counter: the latest, and those at the start of the previous (`older`)
+    // and current (`newer`) time window. The recent increase is `last` minus `older`.
     struct Readings {
         kube::Interned counter;
         int64_t last = 0;
@@ -55,7 +56,7 @@ class CountTracker {
 
     runtime::ObjectSeries& metrics_;
     std::mutex mutex_;
-    // By app and tier, then by pod.
+    // The counter readings, by app and tier and then by pod.
     std::map<std::pair<kube::ObjectKey, std::string>, std::map<std::string, Page>> pages_;
     std::set<std::pair<kube::ObjectKey, std::string>> alarming_;
 };

@@ -36,12 +36,14 @@ struct ExposureSettings {
     std::string imageRegistry = {};
     // overrides the built-in images, by tier
     std::map<std::string, std::string> defaultImages = {};
-    base::Json metricsReaders = nullptr;        // see plan::Environment
-    base::Json scrapers = base::Json::array();  // see plan::Environment
+    // The NetworkPolicy peers that may read the proxies' metrics. If null, proxies get no policy.
+    base::Json metricsReaders = nullptr;
+    // The NetworkPolicy peers that may read the metrics of databases, poolers, caches and queues.
+    base::Json scrapers = base::Json::array();
     api::Platform platform = {};
 };
 
-// Returns whether the app's plan depends on these cluster facts.
+// Whether the app's plan depends on the facts that EnvironmentReader requests from the cluster.
 bool dependsOnEnvironment(const api::ScalableApp& app);
 
 class EnvironmentReader {

@@ -13,7 +13,8 @@
 
 namespace reconcile {
 
-// Returns the application's hosts, or none if it shares them on purpose or is being deleted.
+// Returns the application's host names. The set is empty if the application is being deleted, or if
+// kSharedHostAnnotation says that it shares its hosts on purpose.
 std::set<std::string> claimedHosts(const base::Json& app);
 
 class HostClaims {
@@ -26,8 +27,8 @@ class HostClaims {
 
   private:
     mutable std::mutex mutex_;
-    std::map<kube::ObjectKey, std::set<std::string>> hosts_;  // by application
-    std::map<kube::ObjectKey, std::set<std::string>> apps_;   // by namespace and host
+    std::map<kube::ObjectKey, std::set<std::string>> hosts_;  // the hosts of each application
+    std::map<kube::ObjectKey, std::set<std::string>> apps_;   // app names by namespace and host
 };
 
 }  // namespace reconcile

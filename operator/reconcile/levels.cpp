@@ -7,8 +7,8 @@ namespace reconcile {
 namespace {
 
 constexpr auto kMeanOver = plan::Gauge::kMeanOver;
-// The minimum time between readings, so that a burst of reconciles cannot dominate the mean. With
-// one poll a second, every second poll is used.
+// The minimum time between two readings of a gauge from one pod. A burst of reconciles polls the
+// pod more often, and must not dominate the mean. At one poll a second, every other poll is used.
 constexpr std::chrono::milliseconds kLeastBetweenReadings{1900};
 
 }  // namespace

@@ -1,5 +1,5 @@
-// Keeps recent readings of the gauges in poll responses (plan::Gauge), such as requests in flight,
-// and computes their mean and peak. Thread-safe.
+// Keeps recent readings of the values that the operator polls from pods (plan::Gauge), such as
+// requests in flight, and computes their mean and peak. Thread-safe.
 #pragma once
 
 #include <map>
@@ -17,13 +17,13 @@ namespace reconcile {
 
 class LevelTracker {
   public:
-    // Records a reconcile's readings and returns the levels by gauge name. Gauges and pods that are
-    // no longer in `polls` are dropped.
+    // Records a reconcile's readings, and returns each gauge's mean and peak by gauge name. Gauges
+    // and pods that are no longer in `polls` are dropped.
     std::map<std::string, plan::Level> record(const kube::ObjectKey& app,
                                               const std::vector<plan::PodRequest>& polls,
                                               const plan::Observed& observed);
-    // Records a reading between reconciles. Returns true if the gauge's digest changed, which needs
-    // a reconcile.
+    // Records a reading that arrived between reconciles. Returns true if the app needs a reconcile,
+    // because the gauge's summary of its readings (plan::Gauge::digest) has changed.
     bool add(const kube::ObjectKey& app, const plan::PodRequest& poll,
              const plan::PodAnswer& answer, base::WallTime now);
     void forget(const kube::ObjectKey& app);
@@ -35,9 +35,9 @@ class LevelTracker {
     };
     struct History {
         base::WallTime since;                   // when the current gapless series began
-        std::map<std::string, Reading> byPoll;  // the last reading of each poll
+        std::map<std::string, Reading> byPoll;  // the last reading of each pod, by poll ID
         std::vector<Reading> sums;              // sums over all pods, oldest first
-        std::vector<Reading> peaks;             // means higher than all later means, oldest first
+        std::vector<Reading> peaks;  // each mean that no later mean has reached, highest first
         std::string digest;
         RateHistory rates = {};
 

@@ -18,10 +18,11 @@ namespace reconcile {
 namespace {
 
 constexpr const char* kGeneratedSecretMissing = "GeneratedSecretMissing";
-// Checks are rare, because each dry run goes through the cluster's webhooks and audit log.
+// Secrets are checked rarely, because each check is a dry-run create, which goes through the
+// cluster's webhooks and audit log.
 constexpr std::chrono::minutes kSecretCheckEvery{60};
 constexpr std::chrono::minutes kSecretRecheckEvery{1};
-// After a check that took this long, the rest of its namespace waits for the next round.
+// If one app's check takes this long, the other apps in its namespace wait for the next round.
 constexpr std::chrono::seconds kSlowSecretCheck{5};
 
 void addSecretsNamedIn(const base::Json& value, std::set<std::string>& out) {
@@ -81,8 +82,8 @@ std::optional<std::vector<api::WarningStatus>> MissingSecrets::check(
     if (!app) {
         return std::nullopt;
     }
-    // Only Secrets that pods refer to are checked. Pods from an earlier release may never have had
-    // the others.
+    // Only the Secrets that existing pods refer to are checked. The spec may be ahead of the pods,
+    // and a Secret that no pod uses yet may never have been created.
     std::set<std::string> used;
     for (const auto& child : treesOf(observer_.family(object->meta()))) {
         if (base::viewAt(child, "/kind") == "Pod") {
@@ -135,7 +136,7 @@ std::vector<kube::ObjectKey> MissingSecrets::checkDue(const std::stop_token& sto
         std::optional<std::vector<api::WarningStatus>> warnings;
         try {
             warnings = stop.stop_requested() ? std::nullopt : check(key, stop);
-        } catch (const std::exception& error) {  // one application must not end the process
+        } catch (const std::exception& error) {  // one application's error must not end the process
             base::logError("cannot check the Secrets",
                            {{"key", key.str()}, {"error", error.what()}});
         }

@@ -33,8 +33,8 @@ std::optional<milliseconds> NodeLeases::timeLeft(const std::string& node, const 
     auto& renewal = known->second;
     if (std::exchange(renewal.renewTime, renewTime) != renewTime) {
         renewal.nextDue = now + renewalPeriod(lease);
-        // Backdate the first observation, so that a new leader immediately sees the nodes that
-        // failed together with the previous leader.
+        // The first time that a Lease is seen, count from its own timestamp instead of from now. A
+        // new operator leader then immediately notices nodes that failed along with the old leader.
         if (first) {
             const auto wall = clock_.wall();
             renewal.nextDue -= wall - std::clamp(renewed, wall - 24h, wall);

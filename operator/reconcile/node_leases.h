@@ -1,12 +1,12 @@
-// Tracks which kubelets have missed a renewal of their node's Lease. Kubernetes waits for five missed
-// renewals by default; one is reason enough to probe the node's pods (plan/unreachable.h).
+// Tracks which kubelets have missed a renewal of their node's Lease. After one missed renewal, the
+// operator probes the node's pods (plan/unreachable.h). By default, Kubernetes waits for five.
 //
 //   auto result = leases.check("node-1", lease);     // on each change, and after result.dueIn
 //   for (const auto& app : result.affected) { enqueue(app); }
 //   observed.overdueNodes = leases.overdueFor(app, observed.children);
 //
-// Renewals are timed by the operator's clock, so a node's clock matters only for the first one.
-// Thread safety: from any thread.
+// Renewals are timed by the operator's clock. The node's timestamp counts only when a Lease is
+// first seen. All members are thread-safe.
 #pragma once
 
 #include <chrono>
@@ -39,14 +39,14 @@ class NodeLeases {
     // Updates the node's state from its Lease. `lease` is null if the Lease was deleted.
     Result check(const std::string& node, const base::Json& lease);
 
-    // Returns the overdue nodes that run the application's pods, and remembers all of its nodes for
-    // check().
+    // Returns the nodes that run the application's pods and have missed a Lease renewal. Also
+    // remembers all of the application's nodes, so that check() can name the affected applications.
     std::set<std::string> overdueFor(const kube::ObjectKey& app,
                                      const std::vector<base::Json>& children);
     void forget(const kube::ObjectKey& app);
 
-    // Returns the nodes that became overdue less than `limit` ago. It reads the clock itself, so
-    // check() is needed only when a Lease changes.
+    // Returns the nodes whose Lease renewal is overdue by less than `limit`. This function reads
+    // the clock itself, so the caller needs to call check() only when a Lease changes.
     std::set<std::string> overdueForLessThan(std::chrono::milliseconds limit);
 
   private:

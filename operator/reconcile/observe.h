@@ -51,8 +51,9 @@ class Observer {
     // Returns the app's unfinished chaos runs, or none if chaos runs are not watched.
     std::vector<kube::ObjectPtr> chaosRuns(const kube::ObjectKey& app) const;
 
-    // These let the controller wait for its own writes. `scope` names the store that caches such an
-    // object, and `reached` returns whether that store has caught up to `resourceVersion`.
+    // These two functions let the controller wait until the caches show its own writes. scope()
+    // names the cache for a type and namespace. reached() returns whether that cache has caught up
+    // to `resourceVersion`.
     static std::string scope(const kube::ResourceType& type, const std::string& namespace_);
     bool reached(const std::string& scope, const std::string& resourceVersion) const;
 

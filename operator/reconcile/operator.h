@@ -29,7 +29,7 @@ struct OperatorOptions {
     int workers = 4;
     bool chaosRuns = false;   // watch chaos runs, whose CRD must be installed
     bool secrets = false;     // watch Secrets, so that their changes reach the pods
-    bool nodeLeases = false;  // watch node Leases, and patch the status of pods
+    bool nodeLeases = false;  // watch node Leases, to mark a lost node's pods as not ready
     ExposureSettings exposure = {};
     size_t concurrentSafetyRestarts = kDefaultConcurrentRestarts;
 };

@@ -26,8 +26,8 @@ class RotationRecords {
   public:
     explicit RotationRecords(kube::Client& client) : client_(client) {}
 
-    // Records each rotation that is visible on the running servers, before their pods are replaced.
-    // A failure is logged, and the next call tries again.
+    // Creates the missing ConfigMap for each tier whose pods show that its passwords were rotated.
+    // Version 0.8 of the plugin created none. A failure is logged, and the next call tries again.
     void complete(const api::ScalableApp& app, const plan::Observed& observed,
                   const std::stop_token& stop);
 
@@ -36,7 +36,7 @@ class RotationRecords {
   private:
     kube::Client& client_;
     std::mutex mutex_;
-    std::map<kube::ObjectKey, std::set<std::string>> recorded_;  // the recorded tiers of each app
+    std::map<kube::ObjectKey, std::set<std::string>> recorded_;  // tiers that have the ConfigMap
 };
 
 }  // namespace reconcile

@@ -26,8 +26,8 @@ Json objectNamed(const char* kind, const kube::ObjectKey& key, const api::Common
     return {{"apiVersion", "v1"}, {"kind", kind}, {"metadata", std::move(metadata)}};
 }
 
-// Returns whether the application has servers, volumes or Secrets. If it has no salt, these hold
-// unsalted passwords, which a new salt would invalidate.
+// Whether the application already has servers, volumes or Secrets. If it has no salt yet, these
+// hold passwords that were derived without one, and adding a salt would change those passwords.
 ApiResult<bool> hasPasswordsAlready(kube::Client& client, const kube::ObjectKey& app,
                                     const api::CommonMetadata& common,
                                     const std::stop_token& stop) {
@@ -44,9 +44,9 @@ ApiResult<bool> hasPasswordsAlready(kube::Client& client, const kube::ObjectKey&
             return true;
         }
     }
-    // Check one Secret of each tier that can predate the salt. `-database` and `-queue` are skipped
-    // because users also create them. The operator may not read Secrets, but a dry run shows
-    // whether a name is taken.
+    // Look for one Secret of each tier that existed before the operator used salts. Do not look for
+    // `-database` and `-queue`, because users also create Secrets with these names. The operator
+    // has no permission to read Secrets, but a dry-run create shows whether a name is taken.
     for (const char* suffix : {"-pg", "-cache", "-sessions", "-rabbitmq", "-edge-key"}) {
         auto tried = client.tryCreate(
             coreType("secrets", "Secret"),

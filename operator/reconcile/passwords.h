@@ -41,18 +41,18 @@ class Passwords {
           loadSalt_(std::move(loadSalt)),
           wasRotated_(std::move(wasRotated)) {}
 
-    // Records the app's UID, and drops its cached salt if the UID changed. An empty `uid` means it
-    // was deleted.
+    // Records the app's UID, and drops its cached salt if the UID changed. An empty `uid` means
+    // that the app was deleted.
     void track(const kube::ObjectKey& app, const std::string& uid);
 
     kube::ApiResult<std::string> password(const kube::ObjectKey& app, const std::string& purpose,
                                           const std::stop_token& stop);
 
-    // Returns a fingerprint that identifies the key without revealing it.
+    // Returns a fingerprint that identifies the operator's secret key without revealing it.
     kube::ApiResult<std::string> keyId(const std::stop_token& stop);
 
-    // Returns `text` with every "${password:PURPOSE}" replaced. A rotated purpose gets a random
-    // password, which is the same only within one call.
+    // Returns `text` with every "${password:PURPOSE}" replaced by that password. If the `rotate`
+    // command has replaced a password, each call inserts a new random one, never the outdated one.
     kube::ApiResult<std::string> fill(const std::string& text, const kube::ObjectKey& app,
                                       const std::stop_token& stop);
 
@@ -72,7 +72,7 @@ class Passwords {
     LoadSalt loadSalt_;
     WasRotated wasRotated_;
     std::mutex mutex_;
-    std::string key_;  // empty until it is loaded
+    std::string key_;  // the secret that passwords are derived from; empty until loaded
     std::map<kube::ObjectKey, Salt> salts_;
 };
 

@@ -1,5 +1,5 @@
-// Fetches the Kubernetes events of children whose status does not explain their state. For example,
-// only an event shows that a pod is waiting for a volume.
+// Fetches Kubernetes events for those objects of an application (its children) whose status does
+// not show what is wrong. For example, only an event shows that a pod is waiting for a volume.
 //
 // Each such object costs at most one small request every 15 s. Thread-safe. explain() blocks for at
 // most eight sequential requests.
@@ -26,7 +26,8 @@ class PodEvents {
     explicit PodEvents(kube::Client& client) : client_(client) {}
 
     // Adds an `events` field to the children that need it (plan::needsEvents). Events are not
-    // watched, so it returns the delay until the next check, or nullopt if no child needs events.
+    // watched, so the caller must call again after the returned delay. The result is nullopt if no
+    // child needs events.
     std::optional<std::chrono::milliseconds> explain(const kube::ObjectKey& app,
                                                      std::vector<base::Json>& children,
                                                      base::WallTime now,
@@ -38,7 +39,7 @@ class PodEvents {
         base::WallTime askedAt;
         base::Json events;
     };
-    using Pages = std::map<std::string, Page>;  // by the UID of the object
+    using Pages = std::map<std::string, Page>;  // fetched events, by object UID
     Pages take(const kube::ObjectKey& app);
     std::optional<base::Json> ask(const std::string& namespace_, const std::string& uid,
                                   const std::stop_token& stop);

@@ -35,15 +35,15 @@ struct PollResults {
 
 class Pods {
   public:
-    using Intervals = std::map<std::string, std::chrono::milliseconds>;  // by tier
+    using Intervals = std::map<std::string, std::chrono::milliseconds>;  // poll intervals by tier
 
     virtual ~Pods() = default;
 
-    // Replaces the application's polls, and returns their answers.
+    // Sends `polls`, which replace the application's previous ones, and returns the answers.
     virtual PollResults poll(const kube::ObjectKey& app, std::vector<plan::PodRequest> polls,
                              const std::stop_token& stop) = 0;
     // Repeats the last poll()'s requests in the background until the next poll() or forget().
-    // `shorter` caps the interval of each tier.
+    // `shorter` has, by tier, an upper limit for the interval between the repetitions.
     virtual void keepPolling(const kube::ObjectKey& app, Intervals shorter) = 0;
     virtual PodAnswers send(const kube::ObjectKey& app,
                             const std::vector<plan::PodRequest>& commands,
@@ -51,14 +51,16 @@ class Pods {
     virtual void forget(const kube::ObjectKey& app) = 0;
 };
 
-// Converts the requests to questions with their passwords filled in, in the same order. If the
-// operator's key cannot be read, each request that needs a password yields nullopt.
+// Fills in the requests' passwords, and returns the requests as Questions, ready to send, in the
+// same order. An entry is nullopt if its password cannot be derived, because the operator's key is
+// unreadable.
 std::vector<std::optional<Question>> withPasswords(const kube::ObjectKey& app,
                                                    const std::vector<plan::PodRequest>& requests,
                                                    Passwords& passwords,
                                                    const std::stop_token& stop);
 
-// Converts a response. Returns nullopt if there is none, or if it lacks what the request expects.
+// Converts a pod's response to the planner's type. Returns nullopt if there is no response, or its
+// body lacks the text `request.expects`.
 std::optional<plan::PodAnswer> answerTo(const plan::PodRequest& request,
                                         std::optional<Answer> answer);
 

@@ -24,8 +24,8 @@ using std::chrono::milliseconds;
 
 constexpr milliseconds kRetry = 5s;   // the maximum interval of a failing poll
 constexpr auto kIdleConnection = 6s;  // idle connections close after 1 to 2 such periods
-// After this many consecutive timeouts, reconciles stop waiting for a poll, which would only block
-// a shared worker. A single timeout may just mean a busy pod.
+// After this many consecutive timeouts of a poll, reconciles stop waiting for it, because waiting
+// would only block a shared worker thread. A single timeout may just mean a busy pod.
 constexpr int kTimeoutsToSkip = 2;
 
 // Returns the limit on idle connections. It leaves half of the file descriptors for requests in
@@ -36,7 +36,7 @@ size_t mostIdleConnections() {
     if (getrlimit(RLIMIT_NOFILE, &files) != 0) {
         return 0;
     }
-    // Container runtimes start processes with a soft limit of 1024, far below the hard one.
+    // Raise the soft limit, because container runtimes set it to 1024, far below the hard limit.
     rlimit raised = files;
     raised.rlim_cur = std::max(files.rlim_cur, std::min(files.rlim_max, kEnough));
     const rlim_t limit = setrlimit(RLIMIT_NOFILE, &raised) == 0 ? raised.rlim_cur : files.rlim_cur;
@@ -56,11 +56,11 @@ struct Poll {
     Question question;
     asio::steady_timer timer;
     milliseconds every{};
-    uint64_t turn = 0;       // timers and replies from an earlier turn are ignored
+    uint64_t turn = 0;       // counts restarts of the poll, to ignore stale timers and replies
     bool repeating = false;  // a timer or a background request is pending
     size_t bodyHash = 0;
-    std::optional<size_t> digest;           // nullopt if the last request failed
-    std::optional<plan::PodAnswer> stored;  // the last response, if the poll is reusable
+    std::optional<size_t> digest;           // hash of the last response; nullopt after a failure
+    std::optional<plan::PodAnswer> stored;  // the last response, if reconciles may reuse it
     std::optional<base::WallTime> silentSince;
     int timeouts = 0;  // consecutive timeouts
 };
@@ -93,7 +93,7 @@ class Round {
         close();
     }
 
-    // Signals that the new polls have replaced the application's earlier polls.
+    // Signals that Loop::replace() has installed the new polls. wait() does not return before this.
     void registered() {
         const std::lock_guard lock(mutex_);
         close();
@@ -154,7 +154,7 @@ class Poller::Loop {
                                            [](const PollPtr& poll) { return poll->request.id; });
             auto poll = known == before.end() ? std::make_shared<Poll>(io_, app) : *known;
             polls.push_back(poll);
-            // A poll whose password is unavailable gets an empty Question, so it stays unanswered.
+            // If the password is unavailable, the poll gets an empty request and stays unanswered.
             join(poll, std::move(requests[i]), std::move(questions[i]).value_or(Question{}), round);
         }
         if (polls.empty()) {
@@ -207,7 +207,8 @@ class Poller::Loop {
         const bool same = poll->question == question;
         poll->request = std::move(request);
         poll->question = std::move(question);
-        poll->bodyHash = 0;  // forces a new digest, as the digest function may have changed
+        // Force a new digest of the next response, because `request.digest` may have changed.
+        poll->bodyHash = 0;
         if (!same) {
             poll->timeouts = 0;
         }
@@ -245,8 +246,8 @@ class Poller::Loop {
         return answer;
     }
 
-    // Sends the poll after `delay`. The reference is weak, so a poll that a reconcile dropped is
-    // not sent.
+    // Sends the poll after `delay`. The timer holds only a weak pointer, so the poll is not sent if
+    // a reconcile has dropped it meanwhile.
     void schedule(const PollPtr& poll, milliseconds delay) {
         poll->timer.expires_after(delay);
         poll->timer.async_wait([this, weak = std::weak_ptr(poll),

@@ -1,9 +1,10 @@
-// Polls the pods of all applications on one thread, so that an idle application needs no reconcile.
+// Polls the pods of all applications on one thread. A poll is a recurring request for a pod's
+// state. Between reconciles, the poller repeats every poll, and calls `changed` when the relevant
+// part of a response (its digest) changes. So an idle application needs no reconcile.
 //
-// A reconcile resends its polls and waits for them, so no pod is deleted, switched over or scaled
-// away because of a stale response. The exceptions are reusable polls, which return the last
-// response, and polls that keep timing out, which stay unanswered. Between reconciles, the poller
-// repeats every poll and calls `changed` when the digest of a response changes.
+// A reconcile sends its polls again and waits for them, so that it never deletes, switches over or
+// scales away a pod because of a stale response. There are two exceptions. A poll marked `reusable`
+// returns its last response at once. A poll that keeps timing out returns no response at once.
 //
 // See pods.h for thread safety. The callbacks run on the poller's thread and must not call the
 // poller.
@@ -20,7 +21,7 @@ class Poller final : public Pods {
   public:
     struct Callbacks {
         std::function<void(const kube::ObjectKey& app)> changed;
-        // Called between reconciles for each response to a poll that has `hasCounts` or a gauge.
+        // Called between reconciles for each poll response that carries counters or a gauge.
         std::function<void(const kube::ObjectKey& app, const plan::PodRequest& poll,
                            const plan::PodAnswer& answer)>
             counted;

@@ -11,8 +11,9 @@ namespace {
 constexpr size_t kReadingsOfAPod = 4;
 constexpr std::chrono::seconds kShortestInterval{1};
 constexpr std::chrono::seconds kLongestInterval{4};
-// The baseline rates cover a period that ends this long ago, where the three latest intervals
-// begin.
+// The current request rates come from each pod's last four readings, and are compared with an
+// earlier period. That period ends this long before now, so that it does not overlap those
+// readings.
 constexpr std::chrono::seconds kEarlierEnds{4};
 constexpr std::chrono::seconds kEarlierAtLeast{10};
 constexpr std::chrono::seconds kEarlierAtMost{60};

@@ -31,8 +31,8 @@ class RateHistory {
     };
 
     std::map<std::string, std::vector<Reading>> byPod_;  // the last four readings, oldest first
-    // The increases between readings. Those of removed pods are kept, as their traffic moves to
-    // other pods.
+    // How much each pod's request totals rose between two readings. A removed pod's entries are
+    // kept: its traffic moves to other pods, and would otherwise look like a rise in load.
     std::vector<Increase> increases_;
 };
 

@@ -35,7 +35,8 @@ namespace reconcile {
 class Reconciler {
   public:
     using EventSink = std::function<void(runtime::Event)>;
-    // The app's environment or, if it cannot be read yet, the outcome of the reconcile.
+    // The cluster facts that the app's plan needs or, if they cannot be read yet, the outcome with
+    // which the reconcile must end.
     using EnvironmentOrOutcome = std::variant<plan::Environment, runtime::Outcome>;
     using ReadEnvironment =
         std::function<EnvironmentOrOutcome(const api::ScalableApp& app, std::stop_token stop)>;
@@ -51,12 +52,12 @@ class Reconciler {
     // Keeps the app's next reconcile from being skipped. Call it when an input other than its
     // children changes.
     void wake(const kube::ObjectKey& app);
-    // Records the counters and the gauge in a poll's response, without a reconcile. Returns true if
-    // the application needs a reconcile.
+    // Records the metrics in a pod's answer to a poll, without running a reconcile. Returns true if
+    // the new values call for one.
     bool count(const kube::ObjectKey& app, const plan::PodRequest& poll,
                const plan::PodAnswer& answer);
-    // Returns which of an application's required ConfigMaps do not exist. Set it before the first
-    // reconcile.
+    // A callback that returns which of an application's required ConfigMaps do not exist. Set it
+    // before the first reconcile.
     using FindMissingConfig =
         std::function<std::set<std::string>(const kube::ObjectKey& app, std::set<std::string>)>;
     void findMissingConfigWith(FindMissingConfig find) { findMissingConfig_ = std::move(find); }
@@ -64,10 +65,9 @@ class Reconciler {
     MissingSecrets& missingSecrets() { return missingSecrets_; }
 
   private:
-    // Runs a full reconcile of an app that exists.
     runtime::Outcome look(const kube::ObjectPtr& object, const runtime::ReconcileContext& context);
-    // Prepares a restored app for its first plan (plan/restored.h). Returns nullopt if it can be
-    // planned now.
+    // Prepares an app whose Kubernetes objects were restored from a backup, such as Velero's
+    // (plan/restored.h). Returns nullopt if the app can be planned now.
     std::optional<runtime::Outcome> recover(const kube::Object& object, const base::Json& before,
                                             const api::ScalableApp& app, const plan::Observed& seen,
                                             const runtime::ReconcileContext& context);
@@ -86,10 +86,12 @@ class Reconciler {
     void poll(const kube::ObjectKey& key, const api::ScalableApp& app, plan::Observed& seen,
               const std::stop_token& stop);
     void stopPolling(const kube::ObjectKey& key);
-    // Sends the plan's commands to pods, and returns an event for each login that was refused.
+    // Sends the plan's commands to pods. Returns an event whenever a pod refuses the operator's
+    // password.
     std::vector<plan::EventIntent> sendCommands(const kube::Meta& app, plan::Plan& plan,
                                                 const std::stop_token& stop);
-    // Records the key in `status`, and returns whether the Secrets come from another key.
+    // Sets `status.keyId`, and returns whether the app's passwords were derived from a key other
+    // than the operator's current one.
     bool hasOtherKey(const api::AppStatus& previous, const plan::Plan& plan, api::AppStatus& status,
                      const std::stop_token& stop);
     void emit(const kube::Meta& app, const plan::EventIntent& event);

@@ -24,8 +24,8 @@ const std::vector<kube::ResourceType>& optionalTypes();
 // Looks up a child type. Returns null if the operator does not know the kind.
 const kube::ResourceType* childType(const std::string& apiVersion, const std::string& kind);
 
-// Returns the label selector for children of this type, given the selector `ofApps` for their
-// applications.
+// Returns the label selector for watching children of this type. `ofApps` is the base selector,
+// which matches the children of applications.
 std::string childSelector(const kube::ResourceType& type, const std::string& ofApps);
 
 }  // namespace reconcile

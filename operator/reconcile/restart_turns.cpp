@@ -24,8 +24,8 @@ std::string safetyRestartReason(const kube::ObjectPtr& app) {
     const auto* pending = api::findCondition(conditions, plan::kSafetyFixPending);
     const auto* ready = api::findCondition(conditions, "Ready");
     const auto reason = pending == nullptr ? "" : pending->reason;
-    // An app with an invalid spec is never planned, so its waiting reason is stale and would block
-    // the queue.
+    // Ignore an app that waits for its turn to restart but is not Ready. Its spec may be invalid.
+    // Its condition is then never updated, and the app would block the restart queue forever.
     return isWaitingReason(reason) && (ready == nullptr || ready->status != api::kTrue) ? ""
                                                                                         : reason;
 }
@@ -54,8 +54,8 @@ std::vector<kube::ObjectKey> RestartTurns::update(const kube::ObjectKey& app,
         return all;
     }
     auto next = nextInQueue();
-    // Wake this application too if its reason is stale because a halt began or ended after its last
-    // plan.
+    // One application's failed restart halts the restarts of all others. If `app` still reports
+    // Halted after the halt has ended, or Queued during a halt, reconcile it to update that reason.
     if (waits && concurrent_ > 0 && (reason == plan::kSafetyRestartsHalted) == failed_.empty()) {
         next.push_back(app);
         return next;

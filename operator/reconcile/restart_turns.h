@@ -1,6 +1,7 @@
-// Decides which applications may restart for a safety fix (plan/safety_restart.h). Only a few
-// restart at a time, and none starts while another's restart has failed. The state is rebuilt from
-// the applications' statuses, so it survives a restart of the operator. Thread-safe.
+// Decides which applications may restart their servers to get an urgent fix
+// (plan/safety_restart.h). Only a few restart at a time, and one failed restart halts the queue.
+// The state is rebuilt from the applications' statuses, so it survives an operator restart.
+// Thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -17,7 +18,7 @@ namespace reconcile {
 inline constexpr size_t kDefaultConcurrentRestarts = 2;
 
 // Returns the reason of the application's SafetyFixPending condition. Returns "" if `app` is null,
-// lacks the condition, or cannot use a turn.
+// lacks the condition, or could not restart even if it were allowed to.
 std::string safetyRestartReason(const kube::ObjectPtr& app);
 
 class RestartTurns {
@@ -25,17 +26,18 @@ class RestartTurns {
     // `concurrent` limits simultaneous restarts. With 0, no application restarts automatically.
     explicit RestartTurns(size_t concurrent) : concurrent_(concurrent) {}
 
-    // Takes an application's safetyRestartReason(), and returns the applications whose turn may
-    // have changed.
+    // Records an application's safetyRestartReason(). Returns the applications whose permission to
+    // restart may have changed.
     std::vector<kube::ObjectKey> update(const kube::ObjectKey& app, const std::string& reason);
 
-    // Call these before and after passing a list of applications to update(). No turn is granted in
-    // between, as the rest of the list may hold a running or failed restart. listEnded() returns
-    // the apps that are next.
+    // Call expectList() before the informer passes its initial list to update(), and listEnded()
+    // afterwards. No restart is granted in between, because an application later in the list may
+    // have a running or failed restart. listEnded() returns those that may restart next.
     void expectList();
     std::vector<kube::ObjectKey> listEnded();
 
-    // Grants a free turn if the application is next in the queue.
+    // Returns whether the application may restart now. If it is next in the queue and the limit on
+    // concurrent restarts allows, this call grants the permission.
     plan::RestartTurn turnOf(const kube::ObjectKey& app);
 
   private:

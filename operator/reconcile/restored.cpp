@@ -1,4 +1,4 @@
-// The part of Reconciler that prepares a restored application for its first plan.
+// The part of Reconciler that prepares an app restored from a namespace backup for its first plan.
 #include "plan/restored.h"
 
 #include "base/json.h"
@@ -10,7 +10,8 @@
 namespace reconcile {
 namespace {
 
-// Recovery is polled at this interval, because no watch reports that a Secret was deleted.
+// How often, by default, to recheck an application that was restored from a namespace backup. It
+// may be waiting for the restored Secrets to be deleted, and the operator does not watch Secrets.
 constexpr std::chrono::milliseconds kRecoveryPoll{5000};
 
 // Returns the name of the first Secret that exists, or "" if none does. The operator may not read

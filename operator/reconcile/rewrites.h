@@ -1,12 +1,12 @@
 // Tracks fields that never take their desired value, because an admission webhook rewrites them
-// (for example an image to a mirror) or the API server does not know them.
+// (for example, to pull an image from a mirror) or the API server does not know them. Thread-safe.
 //
-//   book.record(key, applied.rewritten);         // returns the new rewrites, to be reported
-//   book.maskRewrites(key, observed.children);    // makes those fields look as desired
+//   tracker.record(key, applied.rewritten);        // returns the new rewrites, to be reported
+//   tracker.maskRewrites(key, observed.children);  // makes those fields look as desired
 //
-// A rewrite is detected when an apply changes nothing, which costs one extra apply per change of
-// the object. If such a field later gets any other value, it counts as a difference again.
-// Thread-safe.
+// A field counts as rewritten if it differs from its desired value, yet applying the object again
+// changes nothing. Finding that out costs one extra apply per change of the object. If the field
+// later changes from its rewritten value, it is no longer masked.
 #pragma once
 
 #include <map>
@@ -39,7 +39,7 @@ class RewriteTracker {
 
   private:
     std::mutex mutex_;
-    std::map<kube::ObjectKey, std::map<std::string, Rewrite>> pages_;  // by app, then by uid
+    std::map<kube::ObjectKey, std::map<std::string, Rewrite>> pages_;  // by app, then by object UID
 };
 
 }  // namespace reconcile

@@ -24,12 +24,13 @@ using namespace std::chrono_literals;
 constexpr auto kStandbyPause = 250ms;
 // The leader counts as absent after this long without a renewal. It normally renews every 2 s.
 constexpr auto kLeaderOverdue = 3s;
-// After a node has been overdue for this long, Kubernetes has marked its pods as not ready itself.
+// A standby operator stops handling a node whose Lease renewal is this late, because Kubernetes has
+// by then marked the node's pods as not ready.
 constexpr auto kLeftToKubernetes = 1min;
-// Bounds the pods that are held in memory and the connections that are open at once.
+// The number of apps probed in one batch. It limits the pods in memory and the open connections.
 constexpr size_t kAppsPerProbe = 50;
-// The timeout of one patch. Patches are sent one at a time, and a webhook may hang for one
-// namespace.
+// The timeout of one pod patch. It is short, because patches are sent one at a time, and an
+// admission webhook that hangs in one namespace would delay all others.
 constexpr auto kStandbyPatchLimit = 2s;
 
 struct AffectedApp {
@@ -38,8 +39,8 @@ struct AffectedApp {
     std::vector<plan::PodRequest> polls;
 };
 
-// Collects an application's pods and probes. Returns nullopt if the leader would skip the
-// application too.
+// Collects an application's pods and the requests that probe them. Returns nullopt for an
+// application that the leading operator would also skip.
 std::optional<AffectedApp> affectedApp(const Observer& observer, const kube::ObjectKey& key,
                                        const std::set<std::string>& overdue, base::WallTime now) {
     const auto object = observer.app(key);
@@ -141,7 +142,7 @@ void Standby::step(kube::Client& client, const kube::ObjectKey& leaderLease,
         return;
     }
     const auto keys = appsOn(overdue);
-    // after a timeout, this namespace's other apps wait for the next pass
+    // The namespace in which a patch timed out. Its other apps wait for the next pass.
     std::string slowNamespace;
     for (auto key = keys.begin(); key != keys.end();) {
         std::vector<AffectedApp> apps;
@@ -156,7 +157,8 @@ void Standby::step(kube::Client& client, const kube::ObjectKey& leaderLease,
             });
         }
         probePodsOf(apps, stop);
-        // A cancelled probe looks like a silent pod, and the leader may be back by now.
+        // Change no pods if the probes were cancelled, which makes pods look unreachable, or if the
+        // leader has come back meanwhile.
         if (stop.stop_requested() || !leaderIsAbsent(client, leaderLease, stop)) {
             return;
         }
@@ -170,7 +172,8 @@ void Standby::step(kube::Client& client, const kube::ObjectKey& leaderLease,
     }
 }
 
-// Reads the Lease from the API server, because with a stalled watch every leader would look absent.
+// Reads the leader's Lease from the API server instead of a cache, because a stalled watch would
+// make a healthy leader look absent.
 bool Standby::leaderIsAbsent(kube::Client& client, const kube::ObjectKey& leaderLease,
                              const std::stop_token& stop) {
     const auto lease = client.get(kLeaseType, leaderLease, stop);
@@ -182,8 +185,8 @@ bool Standby::leaderIsAbsent(kube::Client& client, const kube::ObjectKey& leader
     const auto now = clock_.steady();
     if (const auto known = std::exchange(leaderRenewTime_, renewTime); known != renewTime) {
         leaderRenewedAt_ = now;
-        // On the first read, the Lease's own timestamp gives its age. Later renewals use the local
-        // clock.
+        // On the first read, the Lease's own timestamp gives its age. For later renewals, the age
+        // is measured from when this process first saw them.
         if (known.empty()) {
             const auto wall = clock_.wall();
             leaderRenewedAt_ -= wall - std::clamp(renewed, wall - kLeaderOverdue, wall);
@@ -192,8 +195,8 @@ bool Standby::leaderIsAbsent(kube::Client& client, const kube::ObjectKey& leader
     return now - leaderRenewedAt_ >= kLeaderOverdue;
 }
 
-// Returns the apps with a pod on these nodes. It searches text, as parsing all pods would take
-// seconds.
+// Returns the apps with a pod on these nodes. It searches the pods' JSON text, because parsing all
+// pods would take seconds.
 std::set<kube::ObjectKey> Standby::appsOn(const std::set<std::string>& nodes) const {
     constexpr std::string_view kField = R"("nodeName":")";
     std::set<kube::ObjectKey> out;

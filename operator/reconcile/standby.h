@@ -1,9 +1,9 @@
-// Takes the pods of a lost node out of their Services while this operator is not the leader. A
-// leader that was lost with its zone is replaced only after 15 s, and requests would fail until
-// then.
+// Lets an operator that is not the leader (a standby) take the pods of a lost node out of their
+// Services. If the leader is lost in the same outage, electing a new one takes 15 s, and requests
+// to those pods would fail until then.
 //
-// The leader's rules apply (plan/unreachable.h). Two more keep operators from undoing each other's
-// writes:
+// A standby follows the same rules as the leader (plan/unreachable.h). Two more rules keep
+// operators from undoing each other's writes:
 // - A standby acts only if the API server has just shown that the leader missed a Lease renewal.
 // - A standby never makes a pod Ready again.
 // Call watchPods() before run(). Only nodeLeaseChanged() may be called from other threads.
@@ -32,8 +32,8 @@ class Standby {
         nodes_.check(node, lease);
     }
 
-    // Runs passes until `stop`. `client` must be allowed to write without holding the leader's
-    // Lease.
+    // Calls step() repeatedly until `stop`. `client` must be allowed to write without holding the
+    // leader's Lease.
     void run(kube::Client& client, const kube::ObjectKey& leaderLease, const std::stop_token& stop);
     // One pass of run(). It sends no request while all nodes renew their Leases.
     void step(kube::Client& client, const kube::ObjectKey& leaderLease,
@@ -48,7 +48,7 @@ class Standby {
     const base::Clock& clock_;
     std::vector<const runtime::Store*> pods_;
     NodeLeases nodes_;
-    std::string leaderRenewTime_;  // empty until it is read after a node becomes overdue
+    std::string leaderRenewTime_;  // the last `renewTime` read from the leader's Lease, or empty
     base::SteadyTime leaderRenewedAt_;
 };
 

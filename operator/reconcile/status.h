@@ -26,15 +26,14 @@ base::Json storedStatusWith(const base::Json& app, const Problem& problem, base:
 // at least one.
 Problem combined(const std::vector<Problem>& problems);
 
-// Removes the Stalled and Reconciling conditions that an earlier pass set for apply problems. The
-// planner would otherwise take an existing Stalled to mean that a deadline has passed.
+// Removes the Stalled and Reconciling conditions that an earlier reconcile set when it failed to
+// apply an object. The planner would otherwise misread that Stalled condition as a missed deadline.
 void forgetProblems(api::Conditions& conditions);
 
 // Returns whether the app already has this status, ignoring the order of fields.
 bool sameStatus(const base::Json& app, const base::Json& status);
 
-// Returns true if the problem changes the Ready condition's reason or message, which merits an
-// event.
+// Whether the problem changes the Ready condition's reason or message, which merits an event.
 bool changesReadyCondition(const api::Conditions& previous, const Problem& problem);
 
 kube::ApiResult<kube::ObjectPtr> writeStatus(kube::Client& client, const kube::Meta& app,

@@ -20,8 +20,8 @@ std::string fingerprintOf(const kube::Object& app, const std::vector<kube::Objec
 
 class UnchangedCache {
   public:
-    // Returns whether the app has an entry. Call it before knows(), as a fingerprint reads all
-    // children.
+    // Returns whether a fingerprint is stored for the app. If not, the caller can skip knows() and
+    // save computing a fingerprint, which reads all of the app's children.
     bool has(const kube::ObjectKey& app) const;
     bool knows(const kube::ObjectKey& app, const std::string& fingerprint) const;
     void note(const kube::ObjectKey& app, std::string fingerprint);

@@ -6,8 +6,7 @@
 
 namespace runtime {
 
-// Returns the clock. Its steady() has a different epoch than base::systemClock(), so do not mix the
-// two.
+// Its steady() has a different epoch than that of base::systemClock(), so do not mix the two.
 const base::Clock& bootClock();
 
 }  // namespace runtime

@@ -75,10 +75,10 @@ class Outcome {
 
 struct ReconcileContext {
     std::stop_token stop;  // set at shutdown and when the deadline passes
-    // Reports a write, so that this key is not reconciled again until the cache of that kind has
-    // reached `resourceVersion`. `scope` is the kind's plural, plus "/<namespace>" if it is watched
-    // per namespace. A recreated object also waits for its predecessor's writes, because its
-    // children have the same names.
+    // Reports a write. This key is then not reconciled again until the cache of the written kind
+    // has reached `resourceVersion`. `scope` is the kind's plural, plus "/<namespace>" if the kind
+    // is watched per namespace. The wait also applies if the key's object is deleted and recreated,
+    // because the new object's children have the same names.
     std::function<void(const std::string& scope, const std::string& resourceVersion)> wrote;
 };
 
@@ -95,8 +95,8 @@ struct ControllerOptions {
     // writes, such as creating an object that the garbage collector keeps deleting.
     int burst = 20;
     std::chrono::milliseconds interval{500};
-    // Returns whether the cache for `scope` has reached `resourceVersion`. A key waits for this
-    // after a write. If unset, a Manager supplies a function that checks its informers.
+    // Returns whether the informer cache named by `scope` has reached `resourceVersion`. After a
+    // write, an object's next reconcile waits for this. If unset, the Manager checks its informers.
     std::function<bool(const std::string& scope, const std::string& resourceVersion)> reached{};
 };
 
@@ -119,14 +119,14 @@ class Controller {
     // Stops taking keys and returns immediately. Running reconciles get a stop request after
     // `grace`. With a `grace` of zero, it may be called from any thread.
     void beginStop(std::chrono::milliseconds grace);
-    // Calls beginStop() with no grace, unless it was already called, and joins the workers.
-    // Idempotent.
+    // Calls beginStop() with no grace, unless it was already called, and joins the workers. Calling
+    // it twice is safe.
     void stop();
-    // Signals that the cache of this kind has advanced, so keys that wait for their own writes can
-    // run now instead of at the next 100 ms check. Thread-safe.
+    // Signals that the cache of this kind has advanced. Keys that wait to see their own writes in
+    // it can then run at once instead of at the next 100 ms check. Thread-safe.
     void cacheAdvanced(const std::string& plural);
-    // Returns a key whose reconcile is still running a full deadline after its stop request, if
-    // any. Its worker is considered lost, and only a process restart recovers it. Thread-safe.
+    // Returns the key of a reconcile that has ignored its stop request for a whole `deadline`, if
+    // any. Only a restart of the process recovers that worker thread. Thread-safe.
     std::optional<kube::ObjectKey> hung() const;
     // Rereads the clock. Tests call this after they advance a fake clock.
     void wake();

@@ -27,8 +27,8 @@ class ControllerCore {
 
     void enqueue(const kube::ObjectKey& key, std::chrono::milliseconds pause, int priority);
 
-    // Signals that the cache of this kind has advanced, so keys that wait for their own writes may
-    // run.
+    // Signals that the informer cache of this kind has advanced. Objects whose next reconcile waits
+    // for the cache to show an earlier write may then be reconciled.
     void cacheAdvanced(const std::string& plural);
 
     // Reconciles the first ready key. Returns false if no key is ready.
@@ -47,7 +47,7 @@ class ControllerCore {
     // Rereads the clock. Tests call this after they advance a fake clock.
     void wake() { queue_.wake(); }
 
-    // See Controller::hung.
+    // Returns the key of a reconcile that ignores its stop request, if any (see Controller::hung).
     std::optional<kube::ObjectKey> hung() const;
 
     // Updates the metrics that are computed only when they are scraped.
@@ -55,7 +55,7 @@ class ControllerCore {
 
   private:
     struct Gate {
-        std::map<std::string, std::string> versions;  // the awaited resourceVersions, by scope
+        std::map<std::string, std::string> versions;  // awaited resourceVersions, by informer cache
         base::SteadyTime since;
     };
     struct Handles {
@@ -93,9 +93,9 @@ class ControllerCore {
     std::mutex mutex_;
     std::map<kube::ObjectKey, int> failures_;
     std::map<kube::ObjectKey, Gate> gates_;
-    std::set<kube::ObjectKey> parked_;  // keys that wait for their own writes
+    std::set<kube::ObjectKey> parked_;  // keys held back until the cache shows their last writes
     std::map<kube::ObjectKey, base::SteadyTime>
-        burstRestoredAt_;         // when each key's burst is fully restored
+        burstRestoredAt_;         // when each key's rate limit is fully reset
     size_t forgetAt_ = 1024;      // the size at which `burstRestoredAt_` is pruned
     std::map<int, Gauge> depth_;  // queue depth gauges, by priority
     int active_ = 0;

@@ -1,10 +1,10 @@
 // The rules of leader election on a Lease, as single steps without threads or waiting.
 //
-// The holder measures time from before it sent its renewal, and other candidates from after they
-// saw it. The holder stops at the renew deadline, while the others wait for the longer lease
-// duration. Clocks of different machines are never compared. A deleted Lease is not free at once:
-// its last holder may not know yet, so candidates wait one lease duration from when they see the
-// deletion.
+// The holder stops leading before another candidate takes over. It counts the renew deadline from
+// before it sent its renewal, while the others count the longer lease duration from after they saw
+// that renewal. Clocks of different machines are never compared. A deleted Lease is not free at
+// once: its last holder may not know yet, so candidates wait one lease duration from when they see
+// the deletion.
 //
 // holds(), healthy(), holder() and heldUntil() are thread-safe. Call attempt() and release() from
 // one thread.
@@ -23,7 +23,6 @@
 
 namespace runtime {
 
-// The three requests an election needs.
 class LeaseClient {
   public:
     virtual ~LeaseClient() = default;
@@ -60,8 +59,8 @@ class Election {
     // Returns the error of the last attempt. It is nullopt if the lease merely has another live
     // holder.
     const std::optional<kube::ApiError>& lastError() const { return lastError_; }
-    // Returns how often a renewal from the cached Lease failed, so that the Lease had to be read
-    // again.
+    // Returns how many renewals based on the cached Lease have failed. After each such failure, the
+    // Lease had to be read from the API server again.
     size_t slowPaths() const { return slowPaths_; }
 
   private:

@@ -4,9 +4,9 @@
 // that due() returns. Report the result of every send with done() or failed().
 //
 // A request gets twelve tries, with delays doubling from 0.5 s to 10 s, and does not hold up other
-// events. While the server is unreachable, only one request is tried at a time and the others keep
-// their tries. After a timeout, such as from a hanging webhook, the events of that
-// namespace wait for 30 s. At most a thousand wait, and such namespaces fill only half of that room.
+// events. While the server is unreachable, only one request is tried at a time, and the others use
+// up no tries. A timeout, such as from a hanging webhook, pauses the events of that namespace for
+// 30 s. The queue holds at most 1000 requests, and paused namespaces may fill only half of it.
 #pragma once
 
 #include <chrono>
@@ -25,7 +25,7 @@ class EventRetries {
     using Request = EventSeries::Request;
     enum class Fate {
         Now,    // the caller sends the request now
-        Later,  // queued behind the same event, or until the server responds
+        Later,  // the request was queued, or merged into a queued one for the same event
         Full,   // dropped because the queue is full
     };
 

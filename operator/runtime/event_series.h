@@ -1,9 +1,9 @@
-// Folds repeats of an event into one Event object, and returns the requests for the recorder to
-// send.
+// Folds repeats of an event into one Event object. It returns the API requests, and the caller
+// sends them.
 //
 // The first occurrence creates the Event, and the second patches it into a series. Later ones are
-// only counted, and are patched in every 30 minutes and when the series ends after 6 minutes of
-// silence. The rules and figures are those of client-go's tools/events/event_broadcaster.go. Not
+// only counted. The count is sent every 30 minutes, and when the series ends after 6 minutes
+// without a repeat. These rules are those of client-go's tools/events/event_broadcaster.go. Not
 // thread-safe.
 #pragma once
 
@@ -34,21 +34,21 @@ class EventSeries {
     // Returns the request to send for this event, or nullopt if it is a repeat that was only
     // counted.
     std::optional<Request> add(const Event& event, base::SteadyTime now, base::WallTime wall);
-    // Returns the patches that have become due with time.
+    // Returns the requests that report counted repeats, for each series that is due or has ended.
     std::vector<Request> tick(base::SteadyTime now);
-    // Returns a request that recreates an Event whose patch found nothing. Events expire after an
-    // hour.
+    // Returns a request that recreates an Event after a patch found it missing. The API server
+    // deletes Events after an hour.
     std::optional<Request> recreate(const kube::ObjectKey& key, base::SteadyTime now,
                                     base::WallTime wall);
-    // Records that a request failed. The series' next request, at the latest its final one, makes
-    // up for it.
+    // Records that a request failed. The next request for the same Event then includes the lost
+    // update. That happens at the latest when the series of repeats ends.
     void unsent(const Request& request);
     size_t open() const { return series_.size(); }
 
   private:
-    // The fields that identify a series. Unlike in client-go, they include the note's hash, because
-    // a series shows only its first note, which would hide the member that a second promotion was
-    // about.
+    // The fields that make events repeats of each other. Unlike in client-go, they include a hash
+    // of the message, because a series shows only its first message. A second database promotion
+    // would otherwise not show which pod was promoted.
     using Kind = std::tuple<EventType, std::string, std::string, std::string, std::string,
                             kube::ObjectKey, std::string, size_t>;
     // The state of one series. Thousands are open at startup, so request bodies are rebuilt instead

@@ -15,8 +15,8 @@ FairLine::Entry FairLine::Backlog::head() const {
     return {.priority = entries.begin()->priority, .place = turn, .key = entries.begin()->key};
 }
 
-// Applies a change to a backlog. All changes go through here to keep `heads_` and `size_`
-// consistent.
+// Applies a change to one namespace's queue. All changes go through here to keep `heads_` and
+// `size_` consistent.
 template <class Change>
 void FairLine::update(const std::string& namespace_, Change change) {
     auto [it, fresh] = backlogs_.try_emplace(namespace_);

@@ -1,10 +1,10 @@
-// A queue of ready keys that is fair among namespaces, so one namespace's backlog does not delay
+// A queue of object keys that is fair among namespaces, so one namespace's backlog does not delay
 // others.
 //
-// Within a namespace, the higher priority goes first, then the lower place. Among namespaces, the
-// one whose first key has the highest priority goes first, and equal ones take turns. No namespace
-// gets two turns in a row while another waits, so a flood of changes in one namespace cannot starve
-// the periodic reconciles of another. Not thread-safe.
+// Within a namespace, keys are ordered by priority and then by arrival. The namespace whose first
+// key has the highest priority goes first, and namespaces with equal priority take turns. No
+// namespace gets two turns in a row while another waits, so a flood of changes in one namespace
+// cannot starve the periodic reconciles of another. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -22,13 +22,12 @@ class FairLine {
   public:
     struct Entry {
         int priority = 0;
-        uint64_t place = 0;  // a unique sequence number
+        uint64_t place = 0;  // a unique number that gives the order of arrival
         kube::ObjectKey key;
         bool operator<(const Entry& other) const;
     };
 
     void insert(Entry entry);
-    // Removes the entry if it is in the queue.
     void erase(const Entry& entry);
     // Removes and returns the next entry. The queue must not be empty.
     Entry pop();
@@ -43,7 +42,8 @@ class FairLine {
     struct Backlog {
         std::set<Entry> entries;
         uint64_t turn = 0;
-        // Returns the first entry, with its place replaced by the namespace's turn.
+        // Returns the first entry with `place` set to `turn`, the namespace's round-robin position.
+        // Sorting these entries therefore decides which namespace is served next.
         Entry head() const;
     };
 

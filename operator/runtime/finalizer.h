@@ -6,11 +6,10 @@
 //       ...  // start work only after this call has succeeded
 //   }
 //
-// The whole list is replaced, with the observed resourceVersion as a precondition. The call fails
-// with Conflict if the object was changed or recreated meanwhile. A JSON patch with `test` on the
-// list would avoid conflicts with status writes, but could modify a recreated object that has the
-// same list. The server accepts no new finalizer on an object that is being deleted. Calls block on
-// one request.
+// Each call blocks on one request, which replaces the whole list of finalizers. It fails with
+// Conflict if the resourceVersion has changed, even by a status write. A JSON patch that tests only
+// the list would conflict less often, but could modify a recreated object with the same list. The
+// API server accepts no new finalizer on an object that is being deleted.
 #pragma once
 
 #include <stop_token>

@@ -8,12 +8,12 @@ namespace runtime {
 
 void configureHeap([[maybe_unused]] int workers) {
 #ifdef __GLIBC__
-    // Few arenas suffice because most workers only wait for pods, and each arena retains its own
-    // memory.
+    // A few malloc arenas suffice, because most worker threads only wait for pods. More arenas
+    // would waste memory, because each keeps its own free blocks.
     constexpr int kMostArenas = 4;
     mallopt(M_ARENA_MAX, std::min(workers, kMostArenas));
-    // Setting the default explicitly stops glibc from raising the threshold whenever a large block
-    // is freed. Otherwise the memory of the next metrics page would stay in the heap.
+    // By default, glibc raises the mmap threshold whenever a large block is freed. Later large
+    // buffers, such as a /metrics response, then stay in the heap. A fixed threshold prevents that.
     constexpr int kLargeBlock = 128 * 1024;
     mallopt(M_MMAP_THRESHOLD, kLargeBlock);
 #endif

@@ -21,7 +21,7 @@ struct ServerRequest {
     std::string method;
     std::string path;
     std::string query;
-    std::string host = {};  // the Host header
+    std::string host = {};
 };
 
 struct ServerResponse {

@@ -37,7 +37,7 @@ struct InformerOptions {
 
 class Informer {
   public:
-    // `initial` is true for objects of the first list.
+    // A callback for changes. `initial` is true for the objects of the informer's first list.
     using Handler = std::function<void(const Store::Change& change, bool initial)>;
 
     // The informer's health, ordered from best to worst.
@@ -61,12 +61,11 @@ class Informer {
     const kube::ResourceType& type() const;
     const InformerOptions& options() const;
     State state() const;  // thread-safe
-    // Registers a handler for each change of the store.
     void onChange(Handler handler);
     // Registers a callback that runs once, after the first list is complete and its handlers have
     // run.
     void onSynced(std::function<void()> done);
-    // Registers a callback that runs after the store has processed each watch event.
+    // Registers a callback that runs after each watch event has been applied to the cache.
     void onProgress(std::function<void()> tell);
     // Shares `health` with other informers, so that an outage is logged only once. Call it before
     // start().

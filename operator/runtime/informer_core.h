@@ -1,14 +1,15 @@
 // The logic of an informer, without a thread. Each step performs one list, watch or pause, updates
-// the store and calls the handlers. Informer runs it on a thread, and tests/simulation on a fiber.
+// the cached objects (the store) and calls the handlers. Informer runs it on a thread, and
+// tests/simulation on a fiber.
 //
-// A broken watch connection may just go silent. TCP keep-alive detects a dead peer in 35 s. A live
-// peer that forwards nothing is abandoned after:
-// - 30 s without a line, until the initial events are complete;
-// - 3 min without a line, if the server is known to send periodic bookmarks;
+// A broken watch connection may just go silent. TCP keep-alive detects a dead peer in 35 s. If the
+// peer is alive but sends nothing, the watch is abandoned after:
+// - 30 s without data, while the existing objects (the initial events) are still being sent;
+// - 3 min without data, if the server is known to send periodic bookmarks;
 // - otherwise, 10 s past the watch's server-side timeout, which is 290 s to 580 s.
 //
-// Call step() from one thread. It blocks until its request ends or `stop`. Any thread may read the
-// store.
+// Call step() from one thread. It blocks until its request ends or a stop is requested. Any thread
+// may read the store.
 #pragma once
 
 #include <atomic>
@@ -40,7 +41,7 @@ class InformerCore {
     const Store& store() const { return store_; }
     const InformerOptions& options() const { return options_; }
     Informer::State state() const;
-    // Call these four functions before the first step(). Informer documents them.
+    // These four functions work as in Informer (informer.h). Call them before the first step().
     void onChange(Informer::Handler handler) { handlers_.push_back(std::move(handler)); }
     void onSynced(std::function<void()> done) { syncedHandlers_.push_back(std::move(done)); }
     void onProgress(std::function<void()> tell) { progressHandlers_.push_back(std::move(tell)); }
@@ -64,9 +65,9 @@ class InformerCore {
         bool listing = false;     // the initial events are not complete
         int bookmarks = 0;        // bookmarks received after the initial events
         base::SteadyTime givenUpAt{};
-        std::atomic<bool> silent{false};  // the watch was abandoned for silence
+        std::atomic<bool> silent{false};  // the watch was abandoned because no data arrived
         Timer::Bell bell{};
-        Timer::Bell reminder{};  // sends Watcher::Waiting while `listing`
+        Timer::Bell reminder{};  // a timer that sends Watcher::Waiting while `listing` is true
     };
 
     void feed(const Watcher::Input& input);

@@ -54,8 +54,8 @@ std::vector<Informer*> InformerSet::require() {
     return out;
 }
 
-// This must not hold the lock, which the informers' handlers take. It is safe because no informer
-// is added after the controllers have stopped.
+// stop() must not hold `mutex_`, because the informers' handlers lock it. Reading `informers_`
+// without the lock is safe, because no informer is added after the controllers have stopped.
 void InformerSet::stop() {
     for (const auto& informer : informers_) {
         informer->stop();
@@ -95,7 +95,8 @@ std::map<std::string, Informer::State> InformerSet::states() const {
     return out;
 }
 
-// One informer at that version is enough, because another of the same kind may never see the write.
+// Several informers may watch the same kind, and some of them may never see a given write. It is
+// therefore enough that one of them has reached `version`.
 bool InformerSet::reached(const std::string& scope, const std::string& version) const {
     const std::lock_guard lock(mutex_);
     bool awaited = false;

@@ -1,8 +1,8 @@
-// Owns the informers of a process, and derives from them whether the process is ready and which
-// namespaces it serves. An individually watched namespace is served while all of its kinds are
-// listed and watched.
+// Owns the informers of a process, and derives from them whether the process is ready. If the
+// process watches a list of namespaces, each one counts as "served" while all its informers have
+// synced and are watching.
 //
-// add() and the const members are thread-safe. Call the other members from the main thread.
+// add() and the const methods are thread-safe. Call the other methods from the main thread.
 #pragma once
 
 #include <chrono>
@@ -23,20 +23,21 @@ class InformerSet {
     explicit InformerSet(Metrics& metrics);
 
     Informer& add(std::unique_ptr<Informer> informer);
-    // Makes the informers added so far count towards readiness and served namespaces, and returns
-    // them.
+    // Returns the informers added so far, and marks them as required. Only required informers
+    // decide whether the process is ready and whether a namespace is served.
     std::vector<Informer*> require();
     void stop();
 
-    // Returns the informers that block readiness because they have not synced, one per line. Once
-    // one namespace has synced, other namespaces no longer block it.
+    // Returns the informers that block readiness because they have not synced, one per line. If the
+    // process watches a list of namespaces, it is enough that one of them has synced.
     std::string missing() const;
-    // Returns the worst state among the informers that watch this namespace individually.
+    // Returns the worst state among the informers that watch only this namespace.
     Informer::State stateOf(const std::string& namespace_) const;
-    // See ControllerOptions::reached.
+    // Returns whether the cache for `scope` ("PLURAL[/NAMESPACE]") has reached this
+    // resourceVersion.
     bool reached(const std::string& scope, const std::string& version) const;
-    // Logs an error when a namespace has not been served for `patience`, and a message when it
-    // recovers.
+    // Logs an error when a namespace's informers have been failing or unsynced for `patience`, and
+    // a message when they recover.
     void logUnserved(base::SteadyTime now, std::chrono::milliseconds patience);
 
   private:

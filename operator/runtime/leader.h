@@ -58,8 +58,8 @@ class LeaderElector {
     // Returns false if this process is the leader but has not renewed the lease within its
     // duration.
     bool healthy() const;
-    // Joins the thread. `release` also gives up the lease, which is safe only after all writers
-    // have stopped.
+    // Stops the elector's thread. If `release` is true, it also gives up the lease, which is safe
+    // only after this process has stopped writing to the API server.
     void stop(bool release);
 
   private:

@@ -7,16 +7,18 @@
 //   apps.onChange([&](auto& change, bool initial) { controller.enqueue(...); });
 //   return manager.run();   // until SIGTERM, SIGINT or the loss of the lease
 //
-// The start order is HTTP (/healthz, /readyz, /metrics), informers (also on standbys), waiting for
-// their sync, leader election, and controllers.
+// The HTTP server (/healthz, /readyz, /metrics) starts first, then the informers. Once they have
+// synced, leader election begins. Only the leader starts its controllers.
 //
-// The stop order is controllers, informers, events, releasing the lease, and HTTP. A reconcile that
-// still runs after 5 s gets a stop request. 5 s after the grace period, the process exits with code
-// 1. Losing the lease at any point skips the grace period, and the exit code is 1 within 2 s.
+// The stop order is controllers, informers, events, releasing the lease, and HTTP. Running
+// reconciles get 5 s to finish, and then a stop request. If stopping takes 5 s longer than the
+// option `grace`, the process exits with code 1. A process that loses the lease has only 2 s to
+// stop. It then restarts through `startOver`, or exits with code 1 if it cannot.
 //
-// The process is live if it renews a held lease in time and no reconcile is hung (controller.h). It
-// is ready, also as a standby, once every store has synced. At startup it waits for an unreachable
-// API server, and logs the informers that have not synced after `startTimeout`.
+// /healthz fails if the leader does not renew its lease in time, or if a reconcile hangs
+// (controller.h). /readyz succeeds once every informer has synced, even without the lease. At
+// startup the process waits for an unreachable API server, and after `startTimeout` it logs the
+// informers that have not synced.
 //
 // The constructor blocks SIGTERM and SIGINT for its thread and all threads started from it, so
 // create the manager before any other thread.
@@ -42,7 +44,7 @@ namespace runtime {
 
 struct ManagerOptions {
     kube::ClusterConfig cluster;
-    std::string name;  // the field manager, reportingController suffix and User-Agent
+    std::string name;  // the process's name as field manager, in events and in the User-Agent
     bool leaderElection = true;
     std::string leaseNamespace;  // defaults to the pod's or the kubeconfig's namespace
     std::string listenAddress = "0.0.0.0";
@@ -50,10 +52,11 @@ struct ManagerOptions {
     LeaderOptions leader;                    // an empty lease key or identity gets a default
     std::string reportingController;         // the name in events; defaults to `name`
     std::chrono::milliseconds grace{30000};  // time for running work to end after SIGTERM
-    std::chrono::milliseconds startTimeout{120000};  // then unsynced informers are logged
+    std::chrono::milliseconds startTimeout{120000};  // when to log the informers not yet synced
     std::shared_ptr<kube::Transport> transport;      // if null, one is created for `cluster`
-    // Replaces the process after a lost lease, unless a stop was also requested. It is called on
-    // any thread, once all work has stopped or must be cut off. If it returns, the exit code is 1.
+    // Called to restart the process after it has lost the leader lease, but not if a stop was
+    // requested. It runs on any thread, once all work has stopped or the time for stopping is up.
+    // If it returns, the process exits with code 1.
     std::function<void()> startOver = {};
 };
 
@@ -68,17 +71,17 @@ class Manager {
     // kind that was installed meanwhile, must be passed to start() and does not affect readiness.
     Informer& informer(const InformerOptions& options);
     void start(Informer& late);
-    // Create controllers before run(). When a namespace's watch loses its permission, its cache is
-    // stale, so `onRefused`, if given, is called in place of `reconcile`.
+    // controller() must be called before run(). If a namespace's watch loses its permission, its
+    // cache is stale, so the controller calls `onRefused`, if given, in place of `reconcile`.
     using OnRefused = std::function<void(const kube::ObjectKey& key)>;
     Controller& controller(const std::string& name, ControllerOptions options,
                            ReconcileFunction reconcile, OnRefused onRefused = {});
     // Runs `task` on its own thread while this process leads. The task must return soon after
     // `stop`.
     void whileLeading(std::function<void(std::stop_token stop)> task);
-    // A task that runs from the first sync until this process leads, and only with leader election.
-    // Its client can write without holding `lease`, so its writes must be safe alongside a
-    // leader's.
+    // A task that runs from the informers' first sync until this process becomes the leader. It
+    // runs only with leader election. Its client can write without holding `lease`, so its writes
+    // must be safe alongside a leader's.
     using StandbyTask = std::function<void(kube::Client& client, const kube::ObjectKey& lease,
                                            const std::stop_token& stop)>;
     void whileStandingBy(StandbyTask task);

@@ -77,8 +77,8 @@ class Metrics {
     void define(const std::string& name, Kind kind, const std::string& help,
                 std::vector<double> buckets = {});
 
-    // Exports a series at 0 before its first event, because rate() misses the step from absent to
-    // 1.
+    // Exports a series with the value 0 before its first increment. Prometheus's rate() would
+    // otherwise miss that increment.
     void create(const std::string& name, const Labels& labels);
 
     // These return a handle to a series, and create the series at 0 if it is new.
@@ -97,8 +97,7 @@ class Metrics {
 
     // Records a request in the rest_client_* metrics. Use it as ClientOptions::observe.
     void request(const kube::RequestInfo& info);
-    // Sets the `host` label of the rest_client_* metrics, and exports the series of common
-    // responses at 0.
+    // Sets the `host` label of rest_client_* metrics, and creates common series (GET 200) at 0.
     void setHost(const std::string& host);
 
     // Calls `refresh` before each text(), for values that are computed only when scraped.

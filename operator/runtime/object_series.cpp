@@ -59,8 +59,7 @@ double& ObjectSeries::valueOf(const kube::ObjectKey& object, const Id& id) {
             return sample.value;
         }
     }
-    // Grow by one, because an object's set of series soon stops growing and doubling would waste
-    // memory.
+    // Grow the vector by one. An object soon has all its series, so doubling would waste memory.
     samples.reserve(samples.size() + 1);
     return samples.emplace_back(Sample{.id = place, .value = 0}).value;
 }

@@ -18,8 +18,8 @@ namespace runtime {
 
 class ObjectSeries {
   public:
-    // A metric's name with an optional extra label and its value. A program uses a bounded number
-    // of Ids.
+    // Identifies a series by its metric's name and an optional extra label with its value. A
+    // program must use only a bounded number of different Ids.
     struct Id {
         std::string metric;
         std::string label = {};

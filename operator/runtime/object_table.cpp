@@ -15,7 +15,8 @@
 namespace runtime {
 namespace {
 
-// Placeholders for the two names in an index key. These bytes never occur in JSON, even in strings.
+// In an object's stored JSON, these bytes replace the two names of its index key, "namespace/app".
+// Objects of different applications then differ less and compress better. JSON never has them.
 constexpr char kFirstName = '\1';
 constexpr char kSecondName = '\2';
 
@@ -63,14 +64,15 @@ struct Shape {
     kube::PackedText text;
 };
 
-// A Row stores one object, whose key is kept only in its text. The Row's allocation continues with
-// the delta's length and then the delta. The length is a sum of bytes that ends with a byte below
-// kLongDelta.
+// A Row stores one object as a delta against a base text (Shape) that similar objects share. To
+// save memory, it holds only a hash of the object's key. The Row is followed in memory by the
+// delta's length and then the delta. The length is a sum of bytes that ends at the first byte below
+// kLongDelta, so 600 is stored as 255, 255, 90.
 constexpr uint8_t kLongDelta = 255;
 struct Row {
     kube::Interned indexKey;
     uint32_t keyHash;
-    uint32_t shape;  // the shape's hash; a collision only makes the delta longer
+    uint32_t shape;  // the hash that identifies the base text; a collision only lengthens the delta
 
     std::string_view delta() const {
         const char* next = reinterpret_cast<const char*>(this + 1);
@@ -112,7 +114,7 @@ struct ByKeyHash {
 struct ByIndexKey {
     using is_transparent = void;
     using Place = std::pair<uintptr_t, uintptr_t>;
-    // A bare index key sorts before all rows that have this key.
+    // A bare index key, as passed to a lookup, sorts before all rows that have this key.
     static Place of(const kube::Interned& key) {
         return {reinterpret_cast<uintptr_t>(key.address()), 0};
     }
@@ -185,8 +187,8 @@ void ObjectTable::put(const kube::Object& object) {
     }
     auto row = makeRow({.indexKey = indexKey, .keyHash = keyHashOf(meta.key), .shape = fingerprint},
                        kube::deltaOf(shape.text.text(), text));
-    // The old version is erased last, so that a shape shared with the new version is not freed and
-    // rebuilt.
+    // Erase the object's old version only now. If both versions use the same base text (`shape`),
+    // erasing first could free that text, which would then have to be compressed again.
     erase(meta.key);
     const Row* kept = impl_->rows.insert(std::move(row))->get();
     if (!indexKey.empty()) {

@@ -1,9 +1,10 @@
 // Stores the objects of one kind, packed so that tens of thousands take a few megabytes.
 //
-// The table compresses the first object of each shape, and stores every later one as a delta
-// against it (kube/text_delta.h). The names in an object's index key are first replaced by
-// placeholders, so the children of different applications share shapes. Packing is lossless, and
-// each read unpacks a copy. Concurrent reads are safe, but a write needs exclusive access.
+// Objects that differ only in generated values, such as UIDs, share one compressed base text (their
+// "shape"), and each is stored as a delta against it (kube/text_delta.h). The names in an object's
+// index key, such as its namespace and app, are first replaced by placeholders, so that even the
+// objects of different applications share a shape. Packing is lossless, and each read unpacks a
+// copy. Concurrent reads are safe, but a write needs exclusive access.
 #pragma once
 
 #include <functional>
@@ -29,7 +30,6 @@ class ObjectTable {
     ObjectTable(const ObjectTable&) = delete;
     ObjectTable& operator=(const ObjectTable&) = delete;
 
-    // Stores the object, replacing any object with the same key.
     void put(const kube::Object& object);
     void erase(const kube::ObjectKey& key);
 
@@ -40,7 +40,7 @@ class ObjectTable {
     // Visits all objects in no particular order, unpacking one at a time.
     void forEach(const std::function<void(const kube::ObjectPtr&)>& visit) const;
     size_t size() const;
-    // Returns the total size of the deltas and compressed shapes, without container overhead.
+    // Returns the bytes that the packed objects take, without container overhead.
     size_t packedBytes() const;
 
   private:

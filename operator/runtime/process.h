@@ -30,7 +30,7 @@ struct ProcessInfo {
     std::string about{};                      // the text at the start of --help
     std::string more{};                       // the text at the end of --help
     std::string reportingController{};        // the name in events; defaults to `name`
-    std::string worked{"objects worked on"};  // for the help of --workers
+    std::string worked{"objects worked on"};  // begins the help text of --workers
 };
 
 struct ProcessOptions {

@@ -23,7 +23,6 @@ namespace runtime {
 // Returns the keys to reconcile when an object changes.
 using Mapper = std::function<std::vector<kube::ObjectKey>(const kube::Meta& object)>;
 
-// Maps an object to its own key.
 Mapper itself();
 // Maps an object to its controlling owner of this kind, in the same namespace. The owner's UID is
 // ignored, because a recreated owner must learn when its predecessor's children are gone and their
@@ -31,7 +30,8 @@ Mapper itself();
 Mapper controllingOwner(std::string kind);
 
 struct RelationOptions {
-    // If false, the first list enqueues nothing. Use it when the mapped objects are listed anyway.
+    // If false, the informer's initial list causes no reconciles. Use that if another informer's
+    // initial list enqueues the same keys anyway.
     bool firstList = true;
     // The delay before a key is reconciled, so that a burst of changes causes only one reconcile.
     std::chrono::milliseconds burst{0};

@@ -21,8 +21,8 @@ class ServerHealth {
     // Reports that a request other than a watch got a response, with any status.
     void reached();
 
-    // Calls `wake` on each response until the handle is destroyed, which waits for a running call.
-    // `wake` must not block or call this object.
+    // Calls `wake` on each response until the returned handle is destroyed. Destroying it waits for
+    // a running call of `wake`. `wake` must not block or call this object.
     [[nodiscard]] std::shared_ptr<void> onAnswer(std::function<void()> wake);
 
   private:

@@ -1,8 +1,8 @@
 // The cache of one kind of object, which an informer fills from its watch.
 //
-// A relist swaps the whole content atomically, and the old content stays readable until then. Each
-// read unpacks immutable copies (object_table.h). Any thread may read, but only the informer may
-// write.
+// A relist swaps the whole content atomically, and the old content stays readable until then.
+// Objects are stored compressed (object_table.h), so each read returns immutable copies. Any thread
+// may read, but only the informer may write.
 #pragma once
 
 #include <functional>
@@ -26,10 +26,10 @@ class Store {
         bool changed() const { return before != after; }
     };
 
-    // Sets the index function. Call it before the first object arrives.
+    // Call this before the first object arrives.
     void setIndex(IndexFunction function);
-    // Returns the index function for a table passed to replace(). It forwards to the function from
-    // setIndex(), and is valid as long as the store.
+    // Returns the index function with which to build an ObjectTable for replace(). The result calls
+    // the function given to setIndex(), and is valid as long as this Store.
     IndexFunction index() const;
 
     kube::ObjectPtr get(const kube::ObjectKey& key) const;
@@ -41,8 +41,8 @@ class Store {
     // The newest resourceVersion the watch has reached, bookmarks included.
     std::string resourceVersion() const;
 
-    // The remaining functions are for the writer. upsert() stores an object, but ignores a repeated
-    // or late event whose version is not newer than the stored object of that name.
+    // Only the informer calls the remaining functions. upsert() stores an object, unless the cache
+    // already has the same or a newer version, as after a repeated or late watch event.
     Change upsert(kube::ObjectPtr object);
     // Removes the object, unless the stored object of that name is newer than `resourceVersion`.
     Change erase(const kube::ObjectKey& key, const std::string& resourceVersion);
@@ -50,12 +50,12 @@ class Store {
     // recreated meanwhile is reported as two changes, as a watch would report it.
     void replace(std::shared_ptr<ObjectTable> objects, const std::string& resourceVersion,
                  const std::function<void(const Change&)>& tell);
-    void advance(const std::string& resourceVersion);  // records a bookmark's version
+    void advance(const std::string& resourceVersion);  // records a watch bookmark's version
 
   private:
     void raise(const std::string& resourceVersion);
 
-    mutable std::shared_mutex mutex_;  // the single writer reads without locking
+    mutable std::shared_mutex mutex_;  // the informer, as the only writer, may read without it
     IndexFunction index_;
     std::shared_ptr<ObjectTable> objects_ = std::make_shared<ObjectTable>(index());
     std::string resourceVersion_;

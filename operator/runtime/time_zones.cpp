@@ -7,8 +7,8 @@
 namespace runtime {
 namespace {
 
-// Clamps a time from the date library, whose rules can reach beyond the range of a nanosecond
-// clock.
+// Clamps a time to the range of the nanosecond clock. The time zone rules of the `date` library can
+// begin or end outside that range.
 base::WallTime withinReach(date::sys_seconds time) {
     constexpr auto kReach = base::TimeZone::kReach;
     return base::WallTime(

@@ -13,10 +13,10 @@
 // recent. Any other failure backs off (0.8 s doubling to 30 s with jitter, reset after two minutes
 // without failures).
 //
-// If the server was unreachable or overloaded, the watch resumes from the last version. Any other
-// error may be caused by that version, such as an undecodable event or an aggregated server that
-// rejects old versions, and could repeat forever. It causes a relist, for a 5xx after a few tries.
-// The protocol and figures are those of client-go's tools/cache/reflector.go.
+// If the server was unreachable or overloaded, the watch resumes from the last resourceVersion.
+// Other errors cause a relist (a 5xx only after a few tries), because they could repeat forever at
+// that version. Examples are an undecodable event, and an aggregated server that rejects old
+// versions. The protocol and figures are those of client-go's tools/cache/reflector.go.
 #pragma once
 
 #include <chrono>
@@ -55,7 +55,7 @@ class Watcher {
   public:
     // The inputs of the state machine.
     struct Begin {};
-    struct Paused {};  // the pause is over
+    struct Paused {};  // the delay that a Pause output asked for is over
     struct Page {
         kube::ObjectList list;
     };
@@ -65,7 +65,7 @@ class Watcher {
     struct Line {
         std::string_view text;
     };
-    struct Waiting {};  // sent every kWaiting while a streamed list is incomplete
+    struct Waiting {};  // sent at the interval kWaiting until the initial list is complete
     struct Ended {      // the watch has ended, with or without an error
         std::optional<kube::ApiError> error;
         std::chrono::milliseconds lasted{};
@@ -109,8 +109,8 @@ class Watcher {
                                 Advance, Trouble, Healthy, Notice>;
     using Outputs = std::vector<Output>;
 
-    // `jitter` returns a random number in [0, 1). `index` is used for the tables that hold listed
-    // objects.
+    // `jitter` returns a random number in [0, 1). `index` returns the key by which each listed
+    // object is indexed in its ObjectTable.
     Watcher(Scope scope, std::function<double()> jitter, IndexFunction index = {});
 
     Outputs next(const Input& input, base::SteadyTime now);
@@ -168,7 +168,7 @@ class Watcher {
     State state_;
     bool streamedLists_ = true;                  // false if the server does not support WatchList
     std::optional<base::SteadyTime> expiredAt_;  // when the last 410 was received
-    std::string serverErrorVersion_;             // the version of the last server error
+    std::string serverErrorVersion_;             // the resourceVersion at the last server error
     int serverErrors_ = 0;  // the number of server errors at `serverErrorVersion_`
 };
 

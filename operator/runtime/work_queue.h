@@ -51,10 +51,10 @@ class WorkQueue {
         std::chrono::duration<double> waited_;
     };
 
-    // An eighth of `workers` is reserved for namespaces with no running key, so that one
-    // namespace's hanging reconciles cannot take all workers. A namespace that held a lease for 10
-    // s counts as slow for ten minutes. It then gets no reserved worker, and a second worker only
-    // while half of all workers are free.
+    // An eighth of `workers` is reserved for namespaces with no running reconcile, so that one
+    // namespace's hanging reconciles cannot take all workers. After a reconcile that took 10 s or
+    // more, its namespace counts as slow for ten minutes. A slow namespace gets no reserved worker,
+    // and gets a second worker only while more than half of all workers are free.
     explicit WorkQueue(const base::Clock& clock, size_t workers = 0)
         : clock_(clock), workers_(workers) {}
     WorkQueue(const WorkQueue&) = delete;
@@ -74,7 +74,8 @@ class WorkQueue {
     // Makes waiting threads reread the clock. Tests call this after they advance a fake clock.
     void wake();
 
-    // Returns whether tryGet() would return a key now, disregarding the reserved workers.
+    // Returns whether a key is ready for a worker now. Unlike tryGet(), this ignores the limits on
+    // workers per namespace.
     bool ready() const;
     // Returns when the next delayed key is due, or nullopt if there is none.
     std::optional<base::SteadyTime> nextDue() const;
@@ -114,12 +115,12 @@ class WorkQueue {
     mutable std::mutex mutex_;
     std::condition_variable changed_;
     std::map<kube::ObjectKey, Item> items_;
-    FairLine ready_;  // excludes keys that are in progress
+    FairLine ready_;  // the due keys, except those in progress
     std::set<std::pair<base::SteadyTime, kube::ObjectKey>> waiting_;
     std::map<kube::ObjectKey, base::SteadyTime> working_;
-    std::map<std::string, base::SteadyTime> slowUntil_;  // by namespace
+    std::map<std::string, base::SteadyTime> slowUntil_;  // when a namespace stops counting as slow
     std::map<int, size_t> depth_;  // ready items by priority, so that depth() needs no scan
-    std::optional<base::SteadyTime> alarm_;  // the earliest wake-up time of a sleeping thread
+    std::optional<base::SteadyTime> alarm_;  // when the thread waiting for a delayed key wakes
     uint64_t lastPlace_ = 0;
     bool closed_ = false;
 };

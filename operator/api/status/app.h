@@ -77,7 +77,7 @@ struct Effective {
     void declare(StatusFields& f);
 };
 
-// The pods of a tier, as far as its summary counts them.
+// The pod counts and the summary text from one tier's part of the status.
 struct PodCounts {
     std::optional<int64_t> replicas = {};
     std::optional<int64_t> ready = {};
@@ -87,7 +87,7 @@ struct PodCounts {
 
 // The parts of the status that tiers report, each under its tier's name.
 struct TierSummaries {
-    // Defined in the source, because every file that uses the struct would compile them again.
+    // These are defined in the .cpp file, so that they are compiled only once.
     TierSummaries();
     TierSummaries(const TierSummaries& other);
     TierSummaries(TierSummaries&& other) noexcept;
@@ -117,13 +117,12 @@ struct TierSummaries {
     Part<JobsStatus> jobs = {};
     Part<Effective> effective = {};
 
-    // Return the parts of a database cluster. Cluster 0 has `database` and `backup`, and the others
-    // are in `sharding.clusters`.
+    // These return the status of a database cluster and of its backups. Cluster 0 uses the fields
+    // `database` and `backup`, and the others are in `sharding.clusters`.
     const Part<DatabaseStatus>& databaseOf(int64_t cluster) const;
     const Part<BackupStatus>& backupOf(int64_t cluster) const;
-    // Adds the parts that `other` has.
+    // Copies each tier's status that is present in `other`.
     void merge(const TierSummaries& other);
-    // Returns an entry for each tier that has a summary, by the tier's name.
     std::map<std::string, PodCounts> podCounts() const;
 };
 

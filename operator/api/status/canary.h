@@ -12,14 +12,14 @@ SA_WORDS(CanaryStep, Idle, Waiting, AwaitingRegion, Starting, Testing, Suspended
          Promoted, Skipped, Withdrawing, Withdrawn);
 SA_WORDS(CanaryDoubt, BadDraw, Inconclusive);
 
-// The counts of one release's visitors. A visitor adds to each count at most once in a draw, which
-// is a random assignment of visitors to the two releases.
+// Counts the visitors of one release. A visitor adds to each count at most once per draw (a random
+// assignment of visitors to the old and the new release).
 struct VisitorCounts {
     int64_t visitors = 0;
     int64_t failed = 0;
     int64_t slow = 0;
     int64_t rejected = 0;
-    int64_t waiting = 0;  // Not stored. Visitors whose first request has had no response yet.
+    int64_t waiting = 0;  // Visitors whose first request is unanswered. Not saved in the status.
 
     bool operator==(const VisitorCounts&) const = default;
     VisitorCounts& operator+=(const VisitorCounts& more);
@@ -27,7 +27,7 @@ struct VisitorCounts {
     void declare(StatusFields& f);
 };
 
-// All the state that the test of a release keeps. A time that is not set is the epoch.
+// The whole state of a release's canary test. Times that are not set are the Unix epoch.
 struct CanaryStatus {
     CanaryStep step = CanaryStep::Idle;
     std::string release = {};
@@ -44,25 +44,28 @@ struct CanaryStatus {
     base::WallTime endsAt = {};
     base::WallTime shareUntil = {};
     base::WallTime redrawnAt = {};
-    base::WallTime unansweredSince = {};    // set while the draw's outcome depends on open requests
-    std::optional<CanaryDoubt> doubt = {};  // why visitors were assigned again; a good draw ends it
+    base::WallTime unansweredSince = {};    // since when the test has been waiting for responses
+    std::optional<CanaryDoubt> doubt = {};  // why visitors were reassigned; empty after a good draw
     Part<VisitorCounts> ofNew = {};
     Part<VisitorCounts> ofOld = {};
 
-    // The last two releases that were rolled out completely. A return to them is not tested.
+    // The last two releases that were rolled out completely. A rollback to them needs no test.
     std::string stableRelease = {};
     std::string previousRelease = {};
-    // Not stored. Whether `libpqTimeouts: true` has the plain digest (plan/release/id_mark.h).
+    // The value of `spec.libpqTimeouts` in a release whose id is a plain hash, such as "3fa9". For
+    // the opposite value, a letter marks the id (plan/release/id_mark.h). Not saved in the status.
     bool timeoutsAreUnmarked = false;
 
     bool isAccepted() const;   // whether the release may replace the running one
     bool isWithdrawn() const;  // also true while the withdrawal is in progress
-    bool isParked() const;     // whether the Deployment stays without pods to store this status
+    // Whether the test is withdrawn, suspended or waiting for the other region. The canary
+    // Deployment then keeps a copy of this status in an annotation.
+    bool isParked() const;
     bool hasShare() const;
     // Whether the result is unclear, so that the test continues beyond `endsAt`.
     bool isInDoubt() const { return doubt || unansweredSince != base::WallTime(); }
     base::WallTime drawnAt() const { return std::max(startedAt, redrawnAt); }
-    // These return the ids by which the load balancers know the test and its current draw.
+    // The ids by which the load balancers know this test and its current assignment of visitors.
     int64_t test() const { return std::chrono::system_clock::to_time_t(startedAt); }
     int64_t draw() const { return std::chrono::system_clock::to_time_t(drawnAt()); }
     void declare(StatusFields& f);

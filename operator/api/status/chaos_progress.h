@@ -1,5 +1,5 @@
-// The first fields of a ChaosRun's status (chaos/model/status.h). The operator reads only these,
-// and they are much cheaper to read than the whole status.
+// The part of a ChaosRun's status (chaos/model/status.h) that the operator needs. It is much
+// cheaper to read than the whole status.
 #pragma once
 
 #include "api/status/fields.h"

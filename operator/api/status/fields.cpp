@@ -89,7 +89,6 @@ void StatusFields::inside(const Declaration& declare) {
     }
 }
 
-// Returns null for an absent field.
 const Json& StatusFields::find(const char* name) const {
     static const Json kAbsent;
     const auto found = in_->find(name);

@@ -1,13 +1,14 @@
-// Reads, writes and describes a status from one declaration of its fields.
+// Reads a status from JSON, writes it and builds its schema, all from one declaration of its
+// fields:
 //
 //   void Endpoint::declare(StatusFields& f) {
 //       f.require({"name"});
-//       f.text("name", name, {63}, "Name of the endpoint.");
+//       f.text("name", name, {63}, "Name of the endpoint.");  // at most 63 bytes
 //   }
 //
-// The reader ignores unknown fields, unknown words and values of another type. The writer cuts or
-// clamps each value to its bounds, because one excess would make the API server refuse the whole
-// status, which is the controllers' only memory.
+// The reader ignores unknown fields, unknown enum values and values of another type. The writer
+// cuts or clamps each value to its bounds, because one value out of bounds would make the API
+// server refuse the whole status, which is the controllers' only persistent state.
 #pragma once
 
 #include <cstdint>
@@ -27,7 +28,7 @@
 namespace api {
 
 struct StatusText {
-    size_t most = 0;  // bytes; 0 declares a time in RFC 3339 format
+    size_t most = 0;  // the maximum length in bytes; 0 declares a time in RFC 3339 format
     size_t least = 0;
     const char* pattern = nullptr;
 };
@@ -41,7 +42,7 @@ struct StatusNumber {
 inline constexpr StatusNumber kCount{};
 inline constexpr StatusNumber kSmallCount{.is32Bits = true};
 inline constexpr int64_t kMaxExact =
-    (1LL << 53) - 1;  // the largest integer that all JSON readers keep
+    (1LL << 53) - 1;  // the largest integer that is exact in all JSON readers
 
 struct StatusList {
     size_t most = 0;
@@ -60,12 +61,12 @@ class StatusFields {
     // Options of the writer, which apply to this object and to the objects inside it.
     struct Style {
         bool microseconds = false;
-        bool emptyLists = false;  // written, so that a merge patch can empty a list
+        bool emptyLists = false;  // writes empty lists too, so that a merge patch can clear a list
         bool ellipsis = false;    // "..." ends a text that was cut
     };
     Style style;
 
-    // Declares fields that are written even if they are empty. Call it before declaring them.
+    // Names the required fields, which are written even if empty. Call it before declaring them.
     void require(std::vector<std::string> names) { required_ = std::move(names); }
     // Makes the writer keep the next field if that field is empty.
     StatusFields& evenIfEmpty() { return next(Empty::Kept); }
@@ -90,7 +91,7 @@ class StatusFields {
     void flag(const char* name, bool& value, std::string_view about);
     void texts(const char* name, std::vector<std::string>& values, StatusList list,
                StatusText bounds, std::string_view about);
-    // An empty list is written, and an absent list is omitted.
+    // For an optional list. The writer omits nullopt, but writes an empty list as [].
     void texts(const char* name, std::optional<std::vector<std::string>>& values, StatusList list,
                StatusText bounds, std::string_view about);
     void numbers(const char* name, std::vector<int64_t>& values, StatusList list,
@@ -98,7 +99,8 @@ class StatusFields {
     void textMap(const char* name, std::map<std::string, std::string>& values, size_t most,
                  StatusText bounds, std::string_view about);
 
-    // With `open`, the schema has these bounds instead of the list of words.
+    // Declares an enum. If `open` is set, the schema allows any string within those bounds, instead
+    // of listing the enum's values.
     template <Worded Enum>
     void word(const char* name, std::optional<Enum>& value, std::string_view about,
               std::optional<StatusText> open = {}) {
@@ -114,7 +116,7 @@ class StatusFields {
         update(value, stored.value_or(value));
     }
 
-    // An unknown word reads as `unknown`, so that the items keep their positions.
+    // Declares a list of enums. An unrecognized item becomes `unknown`, to preserve the positions.
     template <Worded Enum>
     void words(const char* name, std::vector<Enum>& values, Enum unknown, StatusList list,
                std::string_view about) {
@@ -129,7 +131,7 @@ class StatusFields {
         });
     }
 
-    // `T` is a struct with a member declare().
+    // Declares a nested object. `T` is a struct with a method declare().
     template <class T>
     void object(const char* name, T& value, std::string_view about) {
         nested(name, true, about, [&](StatusFields& f) { value.declare(f); });
@@ -166,7 +168,8 @@ class StatusFields {
         empty_ = empty;
         return *this;
     }
-    // Assigns only while reading, because the writer gets const values that threads may share.
+    // Sets `value` to `read` in the reader only. The writer must not assign, because toJson() passes
+    // it a const object that other threads may be reading.
     template <class T>
     void update(T& value, const std::type_identity_t<T>& read) const {
         if (mode_ == Mode::Read) {
@@ -205,7 +208,7 @@ base::Json toJson(const T& value) {
     return StatusFields::write([&](StatusFields& f) { const_cast<T&>(value).declare(f); });
 }
 
-// Returns the status of a whole resource.
+// Parses the `status` of a Kubernetes object. Returns default values if the object has none.
 template <Declared T>
 T statusIn(const base::Json& resource) {
     const auto* status = base::at(resource, "/status");

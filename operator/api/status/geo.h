@@ -34,7 +34,8 @@ struct GeoStatus {
     std::string peerPurge = {};
     std::string peerReleases = {};
     std::vector<GeoClusterStatus> clusters = {};
-    // Not stored. Whether Tier::recover has changed a field that other tiers read.
+    // Not stored. True if a field that other tiers read was lost from the status and has been
+    // rebuilt (Tier::recover). Another reconcile must then follow, so that those tiers see it.
     bool isRecovered = false;
     void declare(StatusFields& f);
 };

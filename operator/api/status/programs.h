@@ -1,4 +1,4 @@
-// The status of jobs and copies. programs.cpp describes each field.
+// The status of jobs, and of an application that copies another. programs.cpp describes each field.
 #pragma once
 
 #include "api/status/fields.h"
@@ -14,7 +14,7 @@ struct CopyStatus {
     bool masked = false;
     std::optional<Isolation> isolation = {};
     std::string job = {};
-    std::string expiresAt = {};  // the text of the spec, with its time zone
+    std::string expiresAt = {};  // `spec.copy.expiresAt` as written, with its time zone
     void declare(StatusFields& f);
 };
 

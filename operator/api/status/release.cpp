@@ -2,8 +2,9 @@
 
 namespace api {
 
-// The status can hold entries without `servedAt`, which stay until ten releases have followed. In
-// those, `RolledBack` is also the outcome of a release that never served, and ended as the next began.
+// Older operators wrote no `servedAt`, and their entries stay in the history for ten releases.
+// `finishedAt` stands in for it if the release served. A `RolledBack` release that finished exactly
+// when the next one started was replaced during its rollout, so it never served.
 std::optional<base::WallTime> ReleaseEntry::firstServedAt(const ReleaseEntry* next) const {
     const bool hasServed = isGood() || (outcome == ReleaseOutcome::RolledBack && next != nullptr &&
                                         finishedAt != next->startedAt);

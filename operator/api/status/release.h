@@ -25,8 +25,9 @@ struct ReleaseEntry {
 
     // Whether the release has served and has not been rolled back.
     bool isGood() const { return outcome == ReleaseOutcome::Released; }
-    // Returns when the release was first rolled out completely, also for an entry without
-    // `servedAt`. `next` is the entry after this one, or null.
+    // Returns when the release was first rolled out completely, or nullopt if it never was. An
+    // entry that has served but lacks `servedAt` gives `finishedAt`. `next` is the following entry,
+    // or null.
     std::optional<base::WallTime> firstServedAt(const ReleaseEntry* next = nullptr) const;
     void declare(StatusFields& f);
 };
@@ -55,11 +56,11 @@ struct GuardFinding {
     void declare(StatusFields& f);
 };
 
-// A run of the guard lasts from arming to disarming, and covers one attempt with the Jobs of all
-// shards.
+// The status of `migration.guard`, which stops a migration that would harm the running release. In
+// one run of the guard, the PostgreSQL pods watch one attempt of the migration on all shards.
 struct GuardStatus {
     std::string job = {};
-    std::string run = {};  // empty if the migration could not be guarded
+    std::string run = {};  // the attempt's id; empty if the migration could not be guarded
     std::optional<GuardStep> step = {};
     base::WallTime since = {};
     int64_t statements = 0;
@@ -67,10 +68,10 @@ struct GuardStatus {
     int64_t periodSeconds = 0;
     std::string unenforced = {};
     bool breaksPrevious = false;
-    std::vector<GuardFinding> findings = {};  // also of the release's earlier runs, newest first
+    std::vector<GuardFinding> findings = {};  // the problems found in all attempts, newest first
 
     bool isUnderWay() const { return step && step != GuardStep::Done; }
-    // Whether the database members are instructed to guard the migration.
+    // Whether the PostgreSQL pods are instructed to watch the migration.
     bool isArmed() const { return isUnderWay() && step != GuardStep::Disarming; }
     void declare(StatusFields& f);
 };
@@ -81,7 +82,8 @@ struct MigrationStatus {
     int64_t retries = 0;
     std::vector<std::string> lastLogLines = {};
     Part<GuardStatus> guard = {};
-    // Not stored. The name of the migration that a rollback returns to, whose Job is gone.
+    // After a rollback, the name of the restored release's migration, which counts as done although
+    // its Job is gone. Each reconcile derives this field, and it is not written to the status.
     std::string returnedTo = {};
     void declare(StatusFields& f);
 };

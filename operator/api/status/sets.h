@@ -1,4 +1,4 @@
-// The status of all replicated sets and of their operations. sets.cpp describes each field.
+// The status of replicated server groups and their operations. sets.cpp describes each field.
 #pragma once
 
 #include "api/status/fields.h"
@@ -29,7 +29,7 @@ SA_WORDS(OperationStep, Requested, Preparing, Switching, Checking, Shrinking, St
 struct OperationStatus {
     std::optional<OperationKind> kind = {};
     std::string set = {};
-    std::string step = {};  // an OperationStep, or any step of work that pods carry out
+    std::string step = {};  // an OperationStep, or a step that pods carry out, like "Restoring"
     std::string message = {};
     std::optional<base::WallTime> startedAt = {};
     std::optional<base::WallTime> deadline = {};
@@ -39,7 +39,6 @@ struct OperationStatus {
     bool running() const { return !isAt(OperationStep::Succeeded) && !isAt(OperationStep::Failed); }
     // Returns an empty string if the operation lacks the parameter.
     std::string parameter(const std::string& name) const;
-    // Returns a copy of the operation at another step.
     OperationStatus at(OperationStep nextStep, std::string nextMessage) const;
     void declare(StatusFields& f);
 };

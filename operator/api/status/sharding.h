@@ -12,7 +12,7 @@ struct TypeChanges {
     void declare(StatusFields& f);
 };
 
-// A shard, or one of `database.databases` that the mover knows.
+// The reported placement of a shard, or of an item of `database.databases`.
 struct Shard {
     std::string name = {};
     std::optional<int64_t> cluster = {};
@@ -72,13 +72,14 @@ struct ShardingStatus {
     Part<TypeChanges> typeChanges = {};
     std::string heldFor = {};
     int64_t appPoolSize = 0;
-    std::vector<Shard> shards = {};  // empty until the mover has reported
+    std::vector<Shard> shards = {};  // empty until the process that moves shards has reported
     Part<ShardMove> move = {};
     Part<FinishedMove> lastMove = {};
     std::optional<int64_t> copiedTablesLagSeconds = {};
     std::vector<KeptCopy> keptCopies = {};
     std::vector<ClusterStatus> clusters = {};
-    // Not stored. The databases that pods reach through the pooler, while `shards` is empty.
+    // The items of `database.databases` that pods already reach through the pooler. It is read from
+    // the running pods while `shards` is empty, and is not written to the status.
     std::vector<std::string> routed = {};
 
     bool hasCluster(int64_t number) const;

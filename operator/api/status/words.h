@@ -38,7 +38,6 @@ const std::string& word(Enum value) {
     return allWords<Enum>().at(static_cast<size_t>(value));
 }
 
-// Returns an empty string if there is no value.
 template <Worded Enum>
 std::string word(const std::optional<Enum>& value) {
     return value ? word(*value) : "";

@@ -12,7 +12,8 @@ struct AdoptFlags {
     std::string name;      // the ScalableApp's name; defaults to the Service's name
 };
 
-// Prints the manifest and the migration steps, and returns the exit code. It changes nothing.
+// Prints a ScalableApp manifest and the steps to switch to it, and returns the exit code. It
+// changes nothing in the cluster.
 int adoptCommand(const Globals& globals, const AdoptFlags& flags);
 
 }  // namespace cli

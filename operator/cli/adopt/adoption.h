@@ -1,5 +1,5 @@
 // Converts a running Deployment and its related objects to an equivalent ScalableApp, and lists the
-// migration steps. The resulting manifest passes the parser, and all its objects can be planned.
+// migration steps. The resulting manifest is one that the operator accepts.
 #pragma once
 
 #include <string>

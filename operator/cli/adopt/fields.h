@@ -1,6 +1,6 @@
-// Copies the settings of a pod template into the fields of `spec.web`. Settings without such a
-// field are left for the pod template patch. `pod` is a template without default values, with the
-// application's container first. Call putVolumes() before adding containers that mount volumes.
+// Copies the settings of an existing pod template into the fields of `spec.web`. Settings that have
+// no such field are left for `podTemplatePatch`. `pod` must have its default values removed, and
+// the application's container first. Call putVolumes() before adding containers that mount volumes.
 #pragma once
 
 #include <string>
@@ -16,8 +16,8 @@ std::vector<base::Json*> containersOf(base::Json& pod);
 
 void putProgram(const std::string& at, const base::Json& container, Draft& draft);
 void putVolumes(const base::Json& pod, Draft& draft);
-// Adds a container to `list`, which is "initContainers" or "sidecars". Returns false if the list
-// does not accept the container.
+// Adds a container to `list`, which is "initContainers" or "sidecars". Returns false and adds
+// nothing if the container's name or image would make the manifest invalid.
 bool putContainer(const std::string& list, const base::Json& container, Draft& draft);
 void putPorts(const base::Json& pod, Draft& draft);
 // Copies the pod's labels, annotations, placement, service account and image pull secrets.

@@ -1,6 +1,6 @@
-// Converts a pod's probes and shutdown settings to `health` and `drainSeconds` of a ScalableApp.
-// The Deployment's probes are kept, with every timing that was set explicitly. `pod` and `ours` are
-// templates without default values, with the application's container first and with numeric ports.
+// Converts an adopted Deployment's probes and shutdown settings to the spec's `health` and
+// `drainSeconds`, and keeps its explicit timings. In the pod templates passed in, the application's
+// container must be first, ports must be numbers, and Kubernetes' default values must be removed.
 #pragma once
 
 #include "base/json.h"
@@ -9,8 +9,8 @@
 namespace cli::adopt {
 
 void putHealth(const base::Json& pod, Draft& draft);
-// Adjusts `pod` so that its probes and shutdown differ from the operator's template `ours` only in
-// the values that were set explicitly.
+// Edits the adopted template `pod` to use the probe and shutdown settings of `ours`, the operator's
+// own template, except where the Deployment set a value explicitly.
 void settleHealth(const base::Json& ours, base::Json& pod, Draft& draft);
 
 }  // namespace cli::adopt

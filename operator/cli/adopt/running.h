@@ -1,5 +1,5 @@
-// A Deployment that runs without the operator, and functions that find its related objects.
-// Returned pointers and references point into the arguments.
+// Describes an existing Deployment that `adopt` examines, and finds its Services, Ingresses and so
+// on. Returned pointers and references point into the arguments.
 #pragma once
 
 #include <string>
@@ -23,7 +23,7 @@ struct Running {
 struct Entrance {
     const base::Json* service = nullptr;  // null if no Service selects the pods
     std::string container;                // the container that serves the requests
-    int64_t port = 0;                     // the port that the container listens on
+    int64_t port = 0;
 };
 
 std::string nameOf(const base::Json& object);

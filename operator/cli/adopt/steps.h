@@ -12,7 +12,7 @@ namespace cli::adopt {
 
 struct Step {
     std::string what;
-    std::vector<std::string> commands;  // shell commands
+    std::vector<std::string> commands;
     std::string back;  // the shell command that undoes the step; empty if the step changes nothing
 };
 

@@ -1,4 +1,4 @@
-// Converts a Deployment's external exposure and its replica count to fields of a ScalableApp.
+// Converts a Deployment's Service, Ingress and replica count to fields of a ScalableApp.
 #pragma once
 
 #include "base/json.h"

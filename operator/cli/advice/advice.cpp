@@ -14,7 +14,8 @@
 namespace cli::advice {
 namespace {
 
-// The least load that counts as traffic. Health checks and the operator's logins stay below it.
+// The lowest load that counts as user traffic: requests or transactions per second, and CPUs per
+// web pod. The operator's own checks stay below both.
 constexpr double kLeastRate = 5;
 constexpr double kLeastWebCpus = 0.05;
 
@@ -188,7 +189,7 @@ base::Json adviceStepJson(const Step& step) {
     return entry;
 }
 
-// Adds a warning to a step that turns on transaction pooling, which sharding also does.
+// Adds a warning to advice that turns on transaction pooling, directly or by turning on sharding.
 void warnBeforePooling(const api::ScalableApp& app, const load::Statements& statements,
                        Check& check) {
     const bool poolsTransactions = std::ranges::any_of(check.changes, [](const Change& change) {
@@ -222,8 +223,7 @@ base::Result<Advice> adviceFor(const AppSnapshot& snapshot, const load::Load& lo
     auto checks = checksOf(*app, load);
     std::ranges::stable_sort(checks, std::greater(), &Check::pressure);
     Advice out{.view = snapshot.view, .notMeasured = load.notMeasured};
-    // The steps seen so far. Several database clusters can need the same step, which is listed
-    // once.
+    // The steps so far, so that a step that several database clusters need is listed only once.
     std::set<std::string> steps;
     for (auto& check : checks) {
         warnBeforePooling(*app, statements, check);

@@ -14,8 +14,9 @@ constexpr double kLeastBulkheadRate = 5;
 constexpr double kOverloadedShare = 0.05;
 constexpr int64_t kAssumedPodWorkers = 4;
 
-// Returns the larger of two estimates of the concurrent requests at the web pods. Sampling misses
-// short requests, and the estimate from response times leaves out WebSockets.
+// Returns the concurrent requests at the web pods, as the larger of two estimates. One is request
+// rate times response time, which leaves out WebSockets. The other is a sampled gauge, which misses
+// short requests.
 double webRequestsInFlight(const load::Pods& balancers) {
     double byTime = 0;
     for (const auto* pod : balancers) {
@@ -33,7 +34,7 @@ int64_t advisedBulkheadSlots(const api::ScalableApp& app, double atOnePod) {
     if (app.resilience.circuitBreaker) {
         slots = std::max(slots, app.resilience.circuitBreaker->halfOpenRequests);
     }
-    // each load balancer gets an equal share of the slots
+    // Rounds up, so that the slots divide evenly among the load balancers.
     const auto balancers = app.loadBalancer.replicas;
     return (slots + balancers - 1) / balancers * balancers;
 }

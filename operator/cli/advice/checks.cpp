@@ -64,8 +64,7 @@ void checkWeb(const api::ScalableApp& app, const load::Load& load, std::vector<C
         return checkAutoscaledWeb(*app.web.autoscaling, load, web, out);
     }
     if (const auto share = load::average(web, &PodLoad::cpuShare)) {
-        // Pods at their CPU limit do not show how much more they need, so the advice is to double
-        // them.
+        // The advice is simply to double, because pods at their CPU limit hide the real demand.
         out.push_back({.id = "WebCPU",
                        .pressure = *share,
                        .evidence = webEvidence(load, web, cpuEvidence(web)),
@@ -77,8 +76,9 @@ void checkWeb(const api::ScalableApp& app, const load::Load& load, std::vector<C
 void checkRoomForPods(const api::ScalableApp& app, const load::Load& load,
                       std::vector<Check>& out) {
     if (const auto limit = plan::exceededPodLimit(app)) {
-        // The pod limit is only an estimate, so this step is never marked as due. Each resource
-        // that can really run out has its own check.
+        // `limit->webPods`, the number of web pods that fit, is only an estimate. So `pressure` is
+        // capped below kDue, at which the user would be told to act. Other checks find real
+        // shortages.
         const double share = static_cast<double>(load.select(plan::kWebTier).size()) /
                              static_cast<double>(std::max<int64_t>(limit->webPods, 1));
         out.push_back({.id = "WebPodRoom",

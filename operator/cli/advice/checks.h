@@ -1,4 +1,5 @@
-// The resources that can limit an application, their usage, and the step that adds more of each.
+// Checks how close an application is to the limit of each resource, such as the web pods' CPU, and
+// suggests a scaling step that raises the limit.
 #pragma once
 
 #include <string>
@@ -10,7 +11,7 @@
 
 namespace cli::advice {
 
-// The `pressure` of a check from which its step is recommended.
+// The resource usage (Check::pressure) at or above which a scaling step is due.
 inline constexpr double kDue = 0.8;
 
 struct Change {
@@ -24,7 +25,8 @@ struct Check {
     std::string evidence;
     std::string step = {};
     std::vector<Change> changes = {};  // empty if the step does not change the manifest
-    bool isPrecaution = false;         // the step is suggested even while it is not due
+    // If true, `step` is offered as a suggestion even while `pressure` is below kDue.
+    bool isPrecaution = false;
 };
 
 // Returns a check for each resource that was measured.

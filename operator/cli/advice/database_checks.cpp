@@ -12,7 +12,7 @@
 namespace cli::advice {
 namespace {
 
-// The share of reads from which standbys or a cache take enough work off the primary.
+// If at least this share of transactions only read, standbys or a cache can relieve the primary.
 constexpr double kMostlyReads = 0.7;
 // Standbys that get less than this share of the reads count as unused.
 constexpr double kUnusedStandbys = 0.1;
@@ -131,8 +131,7 @@ void checkStandbys(const Cluster& cluster, std::vector<Check>& out) {
     out.push_back(std::move(check));
 }
 
-// Advises `Transaction` pooling, because `Session` mode needs a database connection for each
-// client.
+// Advises `Transaction` pooling, because `Session` mode needs a database connection per client.
 void adviseTransactionMode(Check& check) {
     check.step = "let clients share connections through a pooler in `Transaction` mode";
     check.changes = {{"/database/pooler/mode", api::kTransactionMode}};
@@ -180,8 +179,8 @@ void checkDisk(const Cluster& cluster, std::vector<Check>& out) {
              {grows ? "/database/storage/maxSizeGiB" : "/database/storage/sizeGiB", size * 2}}});
 }
 
-// Advises doubling the shards' pools. The shards of a cluster share its connections, so raising
-// `poolSize` alone would enlarge no pool.
+// Advises doubling the shards' connection pools. The shards on one PostgreSQL cluster divide its
+// `max_connections` among them, so raising `poolSize` alone would enlarge no pool.
 void adviseLargerShardPools(api::Database database, const plan::ShardMap& map, Check& check) {
     auto pools = plan::shardPools(database, map);
     check.evidence += "; " + plan::poolsText(pools);
@@ -234,7 +233,8 @@ void checkPool(const api::ScalableApp& app, const load::Load& load, double busie
     out.push_back(std::move(check));
 }
 
-// Advises moving a hot shard to its own cluster. The step is due only if its cluster is busy.
+// Advises moving a shard with far more traffic than the others to its own PostgreSQL cluster. The
+// advice is urgent only if the shard's current primary is short of CPU.
 void checkHotShard(const api::ScalableApp& app, const api::Sharding& sharding,
                    const load::Load& load, std::vector<Check>& out) {
     const auto& map = app.status.sharding->shards;
@@ -249,7 +249,8 @@ void checkHotShard(const api::ScalableApp& app, const api::Sharding& sharding,
     if (primary == nullptr || !primary->cpuShare || !placement) {
         return;
     }
-    // This check goes before the primary's, which has the same pressure but a less specific step.
+    // Inserted first, so that it is listed before the equally urgent but vaguer advice on the
+    // primary.
     out.insert(
         out.begin(),
         {.id = "HotShard",

@@ -14,17 +14,18 @@ int reportRun(const ChaosCluster& cluster, const std::string& name, const std::s
 int reportSeries(const ChaosCluster& cluster, const std::string& experiment,
                  const std::string& format);
 
-// Accepts the statistics of the experiment's current generation. `output` is text, json or yaml.
+// Makes the runs of the experiment's current generation the baseline with which later runs are
+// compared. `output` is text, json or yaml.
 int acceptStatistics(const ChaosCluster& cluster, const std::string& experiment,
                      const std::string& output);
-// Accepts the statistics of all runs of a schedule up to now.
+// Makes the schedule's runs up to now the baseline for its later runs.
 int acceptSchedule(const ChaosCluster& cluster, const std::string& schedule,
                    const std::string& output);
 int abortOne(const ChaosCluster& cluster, const std::string& name, const std::string& why,
              const std::string& output);
 // Stops chaos in all namespaces: prevents new runs, aborts the active ones, and undoes their faults
 // directly in case no chaos controller is running. Only the controller can restore a node's power
-// or network, so this waits for the controller, for up to 20 calls of `cluster.pause`.
+// or network, so this waits for the controller for up to 20 polls, one second apart.
 int abortAll(const ChaosCluster& cluster, const std::string& why, const std::string& output);
 
 }  // namespace cli

@@ -19,11 +19,13 @@ struct ChaosCluster {
     std::function<void()> pause;  // sleeps between two polls
 };
 
-// Runs the experiment. Returns exit code 0 if every run, including the control run, is Resilient.
+// Runs the experiment. Returns exit code 0 if every run has the verdict Resilient, including the
+// control run, which injects no fault.
 int runExperiment(const ChaosCluster& cluster, base::Json experiment, const Globals& globals,
                   bool noWait);
 
-// Applies the experiment with a new run token, and returns it as stored.
+// Applies the experiment with a new `spec.runToken`, which starts new runs. Returns the stored
+// object.
 kube::ApiResult<kube::ObjectPtr> startExperiment(const ChaosCluster& cluster,
                                                  base::Json experiment);
 
@@ -41,7 +43,8 @@ int judged(const base::Json& run, const Globals& globals);
 // Prints one line on stderr about a failed API request, and returns the exit code.
 int refuseChaos(const std::string& what, const kube::ApiError& error);
 
-// Whether a run that does not exist yet will be created, according to its experiment's status.
+// Whether an awaited run will be created, according to its experiment's status. `NobodySaw` means
+// that no controller has processed the experiment yet, or that the run's name is already in use.
 enum class Coming { Soon, NobodySaw, Never };
 struct Outlook {
     Coming coming = Coming::Soon;

@@ -63,7 +63,7 @@ base::Status addRunsOf(const ChaosCluster& cluster, const base::Json& experiment
             break;
         }
         if (ordinal == 0 && added.outcome != suite::Outcome::Resilient) {
-            break;  // no further run starts after a failed control run
+            break;  // run 0 is the control run without a fault; if it fails, skip the others
         }
     }
     return {};

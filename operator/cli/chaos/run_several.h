@@ -9,7 +9,7 @@
 
 namespace cli {
 
-// Validates all experiments with a dry run, so that a typo does not leave a file partly executed.
+// Validates all experiments with a dry run, so that a typo is found before the first one starts.
 base::Status checkExperiments(kube::Client& dryRun, const std::vector<base::Json>& experiments);
 
 // Runs the experiments in order, with progress on stderr, and then prints the scorecard. Returns

@@ -75,7 +75,7 @@ std::vector<ScheduleSummary> readSchedules(kube::Client& client, const std::stri
     std::vector<ScheduleSummary> out;
     const auto list = client.list(chaos::kChaosSchedules, {.namespace_ = namespace_}, {});
     if (!list) {
-        // NotFound means that the CRD is missing
+        // NotFound is not reported: it only means that the chaos CRDs are not installed.
         if (!list.error().is(kube::ErrorKind::NotFound)) {
             out.push_back(
                 {.name = "", .line = "not checked: " + list.error().str(), .problem = ""});

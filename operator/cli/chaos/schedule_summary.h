@@ -18,11 +18,11 @@ struct ScheduleSummary {
     std::string name;     // empty if reading the schedules failed; `line` then has the error
     std::string line;     // for example "nightly: Resilient at TIME, next at TIME"
     std::string problem;  // why the schedule needs attention; empty if it does not
-    // The findings and caveats of the last conclusive run. They do not count as a `problem`.
+    // The weaknesses that the last conclusive run found, and the caveats on its verdict. Neither
+    // counts as a `problem`.
     std::vector<chaos::run::Finding> findings = {};
     std::vector<std::string> caveats = {};
 
-    // Returns one line for each finding and each caveat.
     std::vector<std::string> notes() const;
 };
 

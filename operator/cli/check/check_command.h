@@ -9,7 +9,7 @@ namespace cli {
 
 struct CheckFlags {
     bool pre = false;  // check only the requirements for an installation or upgrade
-    std::string name;  // the application to check for production; if empty, the cluster is checked
+    std::string name;  // the application whose production readiness to check; empty: the cluster
 };
 
 // Returns the exit code, which is 1 if a check has the verdict Bad. Warnings do not count.

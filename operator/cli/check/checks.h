@@ -23,7 +23,6 @@ struct Check {
 // (since 1.30). The chart and the README state the same version.
 inline constexpr int kOldestMinor = 31;
 
-// Checks the Kubernetes version. `version` is the response of /version.
 Check serverCheck(const base::Json& version);
 // Checks the metrics API. `apiService` is null if the kind or the object does not exist.
 Check metricsCheck(const base::Json* apiService);

@@ -14,7 +14,7 @@ Check storageCheck(const std::vector<base::Json>& storageClasses);
 struct ClusterProperties {
     bool isOpenShift = false;
     std::string firstFamily = {};  // the first IP family of the Service `kubernetes`
-    // NetworkPolicies in the user's and operator's namespaces
+    // The NetworkPolicies in the user's and the operator's namespaces.
     std::vector<base::Json> policies = {};
     std::vector<base::Json> systemPods = {};
     std::vector<base::Json> nodes = {};

@@ -26,9 +26,9 @@ Check poolingCheck(const load::Statements& statements) {
 
 std::vector<Check> poolerChecks(const Globals& globals, const NamedApp& named,
                                 const api::ScalableApp& app) {
-    // In `Transaction` mode, the status already reports lost session state. Release 0.8 writes no
-    // mode to the status, so before an upgrade this check reports the state that the pooler will
-    // erase.
+    // Warns if the application uses session state that transaction pooling would erase. If the
+    // status says `Transaction` mode, the operator already gives that warning. Operator 0.8 reports
+    // no mode, so there the check always runs, and users learn of the problem before they upgrade.
     if (!app.database || app.status.pooler->mode == api::PoolMode::Transaction) {
         return {};
     }

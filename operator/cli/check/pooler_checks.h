@@ -1,5 +1,5 @@
-// Checks for `check APP` whether an application could use a pooler in `Transaction` mode. It blocks
-// while it runs psql in each database member.
+// The part of `check APP` that tests whether the application's SQL would work through PgBouncer in
+// `Transaction` mode. It blocks while it runs psql in each database pod.
 #pragma once
 
 #include <vector>

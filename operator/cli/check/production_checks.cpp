@@ -58,7 +58,7 @@ class Checklist {
             checks_.push_back({Verdict::Warning, point.tier + ": " + point.what, point.why});
         }
         for (const auto& warning : app_.status.warnings) {
-            // passedCeilings() reports this one
+            // kNoRoomForPods is skipped, because passedCeilings() already reports it.
             if (warning.reason != plan::kNoRoomForPods) {
                 checks_.push_back(
                     {verdictOfWarning(warning, app_.status), warning.reason, warning.message});

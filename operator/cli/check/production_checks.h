@@ -1,4 +1,5 @@
-// The checklist of `check APP`: the items of docs/production.md that the spec and status show.
+// The checklist of `check APP`: the items of docs/production.md that can be judged from the spec
+// and status.
 #pragma once
 
 #include <vector>
@@ -8,8 +9,7 @@
 
 namespace cli {
 
-// Returns the checks. The verdict Bad is for an application that is not Ready or whose backups
-// fail.
+// Returns the checks. Only an unready application or failing backups get the verdict Bad.
 std::vector<Check> productionChecks(const api::ScalableApp& app);
 
 }  // namespace cli

@@ -36,8 +36,8 @@ std::vector<Check> upgradeChecks(const std::vector<base::Json>& apps,
                              "-n {} --pending",
                              plan::kPreviousRelease, key.name, key.namespace_)});
         }
-        // Early CRDs stored these default images in every application. Release 0.8 ignores them,
-        // but later releases would run them.
+        // Early CRDs wrote these default images into every application's spec. Operator 0.8 ignores
+        // the two values, but a later operator would run them, so they block the upgrade.
         for (const auto& [tier, image] :
              {std::pair{"loadBalancer", "haproxy:2"}, {"cdn", "nginx:1"}}) {
             if (base::viewAt(app, std::format("/spec/{}/image", tier)) == image) {

@@ -1,5 +1,4 @@
-// The checks of `check --pre` that find obstacles to upgrading the operator to the plugin's
-// release.
+// The checks of `check --pre` for obstacles to upgrading the operator to the plugin's version.
 #pragma once
 
 #include <vector>
@@ -9,8 +8,8 @@
 
 namespace cli {
 
-// Returns a check for each obstacle of each application, or one good check if there is none.
-// `workloads` are the StatefulSets, Deployments and database pods of all applications.
+// Returns a Check for each obstacle to upgrading the operator, or one passing Check if there is
+// none. `workloads` are the StatefulSets, Deployments and database pods of all `apps`.
 std::vector<Check> upgradeChecks(const std::vector<base::Json>& apps,
                                  const std::vector<base::Json>& workloads);
 

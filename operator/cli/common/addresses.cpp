@@ -16,8 +16,8 @@ bool endsWithAnyOf(std::string_view text, std::initializer_list<std::string_view
     return std::ranges::any_of(endings, [&](std::string_view one) { return text.ends_with(one); });
 }
 
-// Whether a setting's name suggests a host. "master" counts, because Redis Sentinel's name for the
-// primary is also a Service name.
+// Whether a setting's name suggests a host. "master" counts, because the master name that Redis
+// Sentinel clients are given is also the name of a Service.
 bool isNameOfHostSetting(std::string_view name) {
     name.remove_suffix(name.ends_with('s') ? 1 : 0);
     return endsWithAnyOf(name, {"host", "hostname", "addr", "addres", "addresse", "server", "url",
@@ -65,8 +65,8 @@ Addresses::Addresses(const api::ScalableApp& source, NewAddress target,
                      std::set<std::string> services)
     : source_(source), target_(std::move(target)), services_(std::move(services)) {}
 
-// Returns the target's counterpart of `name`. Returns an empty string unless `name` is the address
-// of one of the source's Services or of a pod behind one.
+// Translates a host name of the source application to the target's, such as "shop-pg-rw" to
+// "pr-12-pg-rw". Returns "" unless `name` addresses one of the source's Services or their pods.
 std::string Addresses::ofService(const std::string& name, bool isHost,
                                  std::string_view port) const {
     const auto first = name.substr(0, name.find('.'));
@@ -82,7 +82,8 @@ std::string Addresses::ofService(const std::string& name, bool isHost,
     }
     const auto space = "." + source_.namespace_;
     const bool isComplete = (rest + ".").starts_with(space + ".svc.");
-    // A name alone is ambiguous: "shop:2" is an image, and "shop.production" is a module.
+    // Text that starts with a Service's name need not be a host: "shop:2" may be an image, and
+    // "shop.production" a module. So a name without ".svc" needs more evidence, such as a port.
     const bool looksLikeHost =
         first == source_.name
             ? port == "80"

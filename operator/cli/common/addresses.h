@@ -27,7 +27,7 @@ class Addresses {
     Addresses(const api::ScalableApp& source, NewAddress target,
               std::set<std::string> services = {});
 
-    // Returns `text` with the new addresses. `variable` names the variable that holds it, if any.
+    // Returns `text` with the new addresses. `variable` is its environment variable's name, if any.
     std::string rewritten(const std::string& text, const std::string& variable = "") const;
 
   private:

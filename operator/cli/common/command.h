@@ -31,7 +31,7 @@ struct Session {
     std::shared_ptr<kube::Transport> transport;  // the client's transport, for streaming
 };
 
-// Creates a client without sending a request. An error names the wrong file or setting.
+// Creates a client without sending a request. An error says which file or setting is at fault.
 base::Result<Session> connect(const Globals& globals);
 
 // Creates a client that sends every write as a dry run, with the operator's field manager name. It
@@ -41,7 +41,6 @@ base::Result<Session> connectToTry(const Globals& globals);
 // Prints an error as one line on stderr, and returns `code`.
 int complain(const std::string& message, int code = kUsage);
 
-// Renders `value` as JSON or YAML, depending on `output`.
 std::string render(const base::Json& value, const std::string& output);
 
 }  // namespace cli

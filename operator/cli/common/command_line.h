@@ -19,7 +19,7 @@ struct CommandLine {
     std::vector<std::string> arguments;  // the raw arguments, for commands that pass them on
     std::function<int()> action;         // runs the selected command and returns its exit code
     // Usage advice for each command whose arguments may be secret. A usage error of such a command
-    // or its subcommands prints that advice and repeats no argument.
+    // or its subcommands prints that advice, and never prints an argument.
     std::map<const CLI::App*, std::string> secretArguments;
 };
 

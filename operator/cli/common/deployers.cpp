@@ -27,7 +27,7 @@ Json specFieldsByPath(const Json& app) {
 
 struct EditedFields {
     std::string all;
-    // the new fields, which a tool will not remove because it never applied them
+    // The fields that the edit added. Helm or a GitOps tool does not own them, and so keeps them.
     std::string added;
     bool hasOthers = false;
     std::string toCommit;  // the changed fields whose values are safe to print, with those values
@@ -81,8 +81,8 @@ bool isArgoCd(std::string_view manager) {
     return manager == "argocd-controller" || manager == "argocd-application-controller";
 }
 
-// Returns a note on how the tool of a `managedFields` entry will treat the change. The wording is
-// conditional, because an earlier edit may have taken over a field that the tool's manifest sets.
+// Returns a note on how the tool in a `managedFields` entry, such as Helm, will treat the edit. The
+// note says "if", because `managedFields` does not reliably show what the tool's manifest sets.
 std::string noteForDeployer(const Json& entry, const std::string& fields) {
     const auto note = [&](const std::string& tool, const char* consequence) {
         return tool + " deploys this application. If its manifest has another value for " + fields +
@@ -98,7 +98,8 @@ std::string noteForDeployer(const Json& entry, const std::string& fields) {
                   "changes.");
     }
     if (manager == "kustomize-controller") {
-        // Flux takes over the fields of every manager whose name begins with "kubectl".
+        // The plugin's edit is lost, because Flux takes over all fields set by a "kubectl*"
+        // manager.
         return "Flux deploys this application, and its next reconciliation undoes this change of " +
                fields +
                ", even if its manifest does not set that: commit it, or run `flux suspend "

@@ -1,4 +1,4 @@
-// Predicts what Helm, Flux or Argo CD will do to a manual change of the spec, and what to commit.
+// Explains what Helm, Flux or Argo CD will do to a manual spec change, and what to commit to Git.
 #pragma once
 
 #include <string>
@@ -14,12 +14,11 @@ namespace cli {
 base::Json readManagedFields(kube::Client& client, const kube::ObjectKey& key,
                              const kube::ResourceType& type = reconcile::scalableApps());
 
-// Returns "Argo CD" or "Flux" if that tool manages the object and so undoes changes. Otherwise
-// empty.
+// Returns "Argo CD" or "Flux" if that tool manages the object, and otherwise an empty string.
 std::string gitOpsToolIn(const base::Json& managedFields);
 
 // Returns a note for each deployment tool in `managedFields`, or none if the spec is unchanged.
-// `before` and `after` are whole resources. No note has the value of a variable, command or page.
+// `before` and `after` are whole ScalableApps. The notes quote no value that could be secret.
 std::vector<std::string> notesForDeployers(const base::Json& managedFields,
                                            const base::Json& before, const base::Json& after);
 

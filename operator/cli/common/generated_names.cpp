@@ -18,7 +18,7 @@ void addVariableNames(const plan::Binding& binding, std::set<std::string>& out) 
 }  // namespace
 
 GeneratedNames generatedNamesOf(const api::ScalableApp& app) {
-    // The application is planned as if it were new, so that the plan includes every Secret.
+    // Plan as for a new application, because only then does the plan contain every Secret.
     auto fresh = app;
     fresh.geo.reset();
     fresh.management = api::Management::Manage;
@@ -29,8 +29,7 @@ GeneratedNames generatedNamesOf(const api::ScalableApp& app) {
     for (const auto& secret : planned.secrets) {
         out.secrets.insert(base::textAt(secret.object, "/metadata/name"));
     }
-    // The migration guard's Secret is added here, because it is planned only while the guard is
-    // armed.
+    // The plan has the Secret of the migration's own database user only while a Job needs it.
     if (app.migration && app.migration->guard) {
         out.secrets.insert(plan::guardedSecretName(app));
     }

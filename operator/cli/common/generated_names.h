@@ -1,4 +1,4 @@
-// The names that the operator derives from an application's name, and that its spec may refer to.
+// The Secret, Service and variable names that the operator generates, which a spec may refer to.
 #pragma once
 
 #include <set>
@@ -12,8 +12,9 @@ namespace cli {
 struct GeneratedNames {
     std::set<std::string> secrets;
     std::set<std::string> services;
-    std::set<std::string> variables;  // the environment variables that the bindings set
-    // Why tiers could not be planned. The Services of those tiers are missing from `services`.
+    // the environment variables with the servers' addresses and logins
+    std::set<std::string> variables;
+    // The errors of tiers whose spec the operator refuses. `services` lacks those tiers' Services.
     std::vector<std::string> refusals;
 };
 

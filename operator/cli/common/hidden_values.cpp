@@ -9,8 +9,8 @@
 namespace cli {
 namespace {
 
-// Maps each hidden argument to its replacement. The descending order puts an argument before any
-// other argument that is a prefix of it.
+// Maps each command-line argument with a secret value to the text that errors show instead. The
+// order is descending, so that "a=12" is replaced before its prefix "a=1".
 std::map<std::string, std::string, std::greater<>>& hiddenArguments() {
     static std::map<std::string, std::string, std::greater<>> all;
     return all;

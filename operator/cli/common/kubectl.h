@@ -32,8 +32,7 @@ class Child : public kube::ChildProcess {
   public:
     using ChildProcess::ChildProcess;
 
-    // Waits for the process and returns its exit code, or that of the interrupt that ended the
-    // wait.
+    // Waits for the process and returns its exit code, or exitCodeOfInterrupt() after a signal.
     int wait();
 };
 
@@ -45,8 +44,7 @@ class Kubectl {
     // Starts kubectl. `arguments` begin with its subcommand, and the connection flags are added.
     std::unique_ptr<Child> start(Words arguments, Streams streams,
                                  Redirection redirection = {}) const;
-    // Runs a command in a pod, with standard input and any terminal attached. Returns its exit
-    // code.
+    // Runs a command in a pod with this process's input and terminal, and returns its exit code.
     int exec(const std::string& pod, const std::string& container, const Words& command) const;
     // Runs a command in a pod without input, and returns its output mixed with kubectl's messages.
     // If the command fails, the error is the first line of that output.

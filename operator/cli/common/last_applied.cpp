@@ -5,8 +5,8 @@ namespace {
 
 using base::Json;
 
-// Copies the changed fields into `last`. Unchanged fields stay out, because a field such as
-// `replicas` may belong to another controller.
+// Copies the fields that differ between `before` and `after` into the last applied manifest `last`.
+// Unchanged fields are not copied, because some, such as `replicas`, belong to another controller.
 void addChangesTo(Json& last, const Json& before, const Json& after) {
     for (const auto& field : after.items()) {
         const auto was = before.value(field.key(), Json());

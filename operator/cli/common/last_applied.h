@@ -10,15 +10,16 @@ namespace cli {
 inline constexpr const char* kLastAppliedPointer =
     "/metadata/annotations/kubectl.kubernetes.io~1last-applied-configuration";
 
-// Returns `object` with the annotation. The client drops it, so this reads the object again.
+// Returns `object` with its last-applied annotation. kube::Client strips that annotation, so this
+// reads the object again as raw text.
 base::Json withLastApplied(kube::Client& client, const kube::ResourceType& type,
                            const kube::ObjectKey& key, base::Json object);
 
 // Returns the last applied manifest, or an empty object if there is none.
 base::Json lastAppliedOf(const base::Json& object);
 
-// Returns a JSON patch that lets the next `kubectl apply` remove what `edited` adds to the spec of
-// `object`. The patch is empty if `object` was never applied with kubectl.
+// Returns a JSON patch that copies the spec changes from `object` to `edited` into the annotation,
+// so that the next `kubectl apply` can remove those fields. Empty if there is no annotation.
 base::Json patchOfLastApplied(const base::Json& object, const base::Json& edited);
 
 }  // namespace cli

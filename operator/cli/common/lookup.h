@@ -17,16 +17,14 @@ struct Children {
     std::set<std::string> forbiddenKinds;  // the kinds that the user may not list
 };
 
-// Whether the other objects can be planned without reading this kind. This matters because
-// Kubernetes' `edit` and `view` roles may not read Roles.
+// Whether a command can continue if it may not list this kind. For example, Kubernetes' `edit` and
+// `view` roles may not read Roles.
 bool isDispensableKind(const std::string& kind);
 
-// Lists the labelled objects that the application owns directly or indirectly, as the operator's
-// caches have them. It makes one request per kind. A 403 is an error unless the kind is
-// dispensable.
+// Lists the labelled objects that the application owns directly or indirectly, with one request per
+// kind. These are the objects that the operator sees. A 403 is an error unless isDispensableKind().
 kube::ApiResult<Children> childrenOf(kube::Client& client, const kube::Meta& app);
 
-// Lists objects, and returns each as JSON.
 kube::ApiResult<std::vector<base::Json>> listAsJson(kube::Client& client,
                                                     const kube::ResourceType& type,
                                                     const kube::ListOptions& options);
@@ -35,8 +33,8 @@ kube::ApiResult<std::vector<base::Json>> listAsJson(kube::Client& client,
 kube::ApiResult<kube::ObjectPtr> listOrGet(kube::Client& client, const kube::ResourceType& type,
                                            const kube::ObjectKey& key);
 
-// Returns the message for a wait that a 403 has ended. `changed` says what the command has already
-// done, such as "the spec is changed".
+// Returns the error message for a command that got a 403 while it waited for its change to take
+// effect. `changed` says what is already done, such as "the spec is changed".
 std::string cannotFollow(const std::string& changed, const kube::ApiError& error);
 
 // Prints an error about a ScalableApp that could not be read or changed, and returns the exit code.
@@ -50,8 +48,8 @@ struct NamedApp {
     const Session& session;
     base::Json managedFields = base::Json::array();
 
-    // Every edit of the spec goes through edit() or merge(). Both first print on stderr what the
-    // next deployment by Helm or a GitOps tool will do to the change.
+    // Every change of the spec goes through edit() or merge(). If Helm or a GitOps tool manages the
+    // ScalableApp, both first print on stderr what its next deployment will do to the change.
     kube::ApiResult<kube::ObjectPtr> edit(kube::PatchType type, const base::Json& patch) const;
     kube::ApiResult<kube::ObjectPtr> merge(const base::Json& patch) const;
     kube::ApiResult<kube::ObjectPtr> again() const;

@@ -18,12 +18,12 @@ struct Manifest {
 
 struct Manifests {
     std::vector<Manifest> apps;
-    std::vector<std::string> skipped;  // describes the documents of other kinds
+    std::vector<std::string> skipped;  // "FILE:LINE: KIND" for each document of another kind
     std::string kind = api::kKind;     // the kind to read
     std::vector<base::Json> objects;   // the documents of `kind`, unless it is ScalableApp
-    std::vector<std::string> errors;   // one line for each error
+    std::vector<std::string> errors;
     std::optional<std::string> unreadable;
-    std::vector<base::Json> others;  // the documents that `skipped` describes
+    std::vector<base::Json> others;  // the documents of other kinds
 };
 
 // Reads the documents of `kind`, and lists those of other kinds on stderr. `namespace_` is the
@@ -31,7 +31,7 @@ struct Manifests {
 Manifests readManifests(const std::vector<std::string>& files, const std::string& namespace_,
                         const std::string& kind = api::kKind);
 
-// Like readManifests(), for a command that also uses the documents of other kinds.
+// Like readManifests(), but does not report the documents of other kinds as ignored.
 Manifests readEveryDocument(const std::vector<std::string>& files, const std::string& namespace_,
                             const std::string& kind = api::kKind);
 

@@ -1,4 +1,5 @@
-// Shell code that sets up the login for `redis-cli "$@"`, without a password in the arguments.
+// Shell code that gives a following `redis-cli "$@"` the application's password. It uses an
+// environment variable, so that the password is not in the arguments.
 #pragma once
 
 namespace cli {
@@ -6,8 +7,8 @@ namespace cli {
 inline constexpr const char* kAsRedisApplication =
     R"sh(export REDISCLI_AUTH="$(cat /bindings/cache/password 2>/dev/null || echo "$REDISCLI_AUTH")"; )sh";
 
-// Logs in as the administrator, if there is one. A Redis set that was created without an
-// administrator allows the application's user every command.
+// Shell code that makes redis-cli log in as `admin` if that user exists. If it does not, the
+// application's user is kept, which may then run every command.
 inline constexpr const char* kAsRedisAdmin =
     R"(if [ -n "$ADMIN_PASSWORD" ]; then export REDISCLI_AUTH="$ADMIN_PASSWORD"; )"
     R"(set -- --user admin "$@"; fi; )";

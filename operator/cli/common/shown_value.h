@@ -13,7 +13,8 @@ inline constexpr const char* kValueNotShown = "(not shown)";
 // Returns the value without the passwords in its URLs, or nothing if the name suggests a secret.
 std::optional<std::string> valueToShow(const std::string& name, const std::string& value);
 
-// Masks secrets in a part of an object: `name` and `value` pairs, and options such as `--token=X`.
+// Returns `part`, a piece of a Kubernetes object, with its secrets masked. It covers passwords in
+// URLs, `name`/`value` pairs whose name suggests a secret, and options such as `--token=X`.
 base::Json withoutSecretValues(base::Json part);
 
 }  // namespace cli

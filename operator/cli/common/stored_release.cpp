@@ -19,8 +19,8 @@ std::optional<api::ScalableApp> releaseServingInstead(kube::Client& client,
                                                       const api::ScalableApp& app) {
     const auto found = readReleaseStore(client, {app.namespace_, app.name});
     if (!found) {
-        // Without a migration or canary, only a refused tier holds a release. That is too rare to
-        // warn of.
+        // Warn only if a migration or a canary may keep the pods on an older release than the
+        // spec's. An invalid tier spec can do that too, but is too rare to warn about.
         if ((app.migration || app.web.canary) && !found.error().is(kube::ErrorKind::NotFound)) {
             std::cerr << "Using the spec's release, because the serving one cannot be read: "
                       << found.error().str() << '\n';

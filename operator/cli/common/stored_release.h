@@ -10,8 +10,9 @@ namespace cli {
 
 kube::ApiResult<kube::ObjectPtr> readReleaseStore(kube::Client& client, const kube::ObjectKey& app);
 
-// If the spec's release is held back, returns the application with the spec of the serving release.
-// It reports that choice, or a failure to read the stored release, on stderr.
+// If the current spec's rollout is held back, as by a migration, returns the application with the
+// older spec that its pods still run, and says so on stderr. Otherwise returns nullopt. A read
+// error also gives nullopt, with a note on stderr if it may matter.
 std::optional<api::ScalableApp> releaseServingInstead(kube::Client& client,
                                                       const api::ScalableApp& app);
 

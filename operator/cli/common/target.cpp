@@ -40,8 +40,8 @@ base::Result<Server> redisOf(const api::ScalableApp& app, const std::string& kin
                       "`, or change `cache.purpose`");
 }
 
-// Returns the pod's port for writes. In a Redis set with several members, each pod has a proxy that
-// leads to the primary, even after a failover.
+// Returns the pod's port for writes. For a replicated Redis, that is the port of the pod's proxy,
+// which forwards to the current primary.
 int64_t writePortOf(const Server& server, const base::Json& pod) {
     if (server.kind == plan::kDatabaseTier) {
         return plan::kPostgresPort;

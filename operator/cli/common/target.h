@@ -24,8 +24,8 @@ struct Target {
     int64_t cluster = 0;  // the cluster's number in a sharded database
 };
 
-// Connects, reads the ScalableApp, finds kubectl and catches interrupts. Returns the exit code of
-// `use`, or reports why it could not be called.
+// Connects, reads the ScalableApp, finds kubectl, installs the signal handlers and calls `use`.
+// Returns the exit code of `use`, or prints an error if an earlier step fails.
 int withTarget(const Globals& globals, const std::string& name,
                const std::function<int(const Target&)>& use);
 
@@ -40,9 +40,9 @@ kube::ApiResult<std::vector<base::Json>> podsOf(kube::Client& client, const kube
                                                 const std::string& selector);
 
 struct Server {
-    std::string kind;      // "database", "cache", "sessions" or "queue"
-    std::string selector;  // the label selector for the server's pods
-    std::string secret;    // the name of the Secret with the application's password
+    std::string kind;  // "database", "cache", "sessions" or "queue"
+    std::string selector;
+    std::string secret;  // the name of the Secret with the application's password
 };
 
 // Returns the application's server of that kind. Fails if the application has none.

@@ -32,7 +32,6 @@ class ShownText final : public std::streambuf {
     std::string ready_;  // filtered text that has not been written to target_ yet
 };
 
-// Clears the terminal and moves the cursor to the top.
 void clearScreen();
 
 }  // namespace cli

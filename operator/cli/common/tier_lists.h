@@ -26,7 +26,6 @@ std::vector<std::string> proxyTiers(const std::vector<plan::Tier>& tiers = plan:
 // Returns a tier's pod properties, or the defaults if the tier is unknown or has no pods.
 plan::TierPods podsOfTier(const std::string& name);
 
-// The label selector for the objects of these tiers.
 std::string selectorOfTiers(const std::vector<std::string>& names);
 
 }  // namespace cli

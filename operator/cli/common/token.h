@@ -1,5 +1,4 @@
-// Generates values for fields that trigger an action whenever they change, such as
-// `cdn.purgeToken`.
+// Generates values for fields whose every change triggers an action, such as `cdn.purgeToken`.
 #pragma once
 
 #include <string>

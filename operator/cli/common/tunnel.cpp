@@ -25,8 +25,8 @@ base::Result<Tunnel> Tunnel::open(const Kubectl& kubectl, const Endpoint& to, in
     const std::string ports =
         (localPort == 0 ? "" : std::to_string(localPort)) + ":" + std::to_string(to.port);
     Tunnel out;
-    // With kubectl's default, a port that is taken on 127.0.0.1 but free on ::1 counts as success,
-    // and clients would reach whatever else listens there.
+    // Without --address, kubectl succeeds even if it can bind the port only on ::1. Clients of
+    // 127.0.0.1 would then reach the other program that has the port.
     out.child_ = kubectl.start({"port-forward", "--address=127.0.0.1", "pod/" + to.pod, ports},
                                Streams::Captured);
     const auto until = std::chrono::steady_clock::now() + std::chrono::minutes(1);

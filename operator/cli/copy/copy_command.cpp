@@ -47,7 +47,6 @@ int64_t volumeGiBOf(const NamedApp& source) {
     return plan::largestGiB(each);
 }
 
-// One run of the command.
 class Run {
   public:
     Run(const Globals& globals, const Flags& flags, const NamedApp& named, Source source)
@@ -79,7 +78,8 @@ class Run {
     int print(const Draft& draft) const {
         const bool isText = globals_.output == "text";
         (isText ? std::cout : std::cerr) << commentsOn(draft, source_.app, flags_);
-        // Nobody reads a manifest that goes to a file or to kubectl, so the risk is printed too.
+        // Redirected output is rarely read, so the warning about risks to the source also goes to
+        // stderr.
         if (isText && isatty(STDOUT_FILENO) == 0 && !draft.riskToSource.empty()) {
             std::cerr << "note: " << draft.riskToSource << "\n";
         }
@@ -115,7 +115,7 @@ class Run {
                                 "newer data, delete the copy and make it again",
                             kFailed);
         }
-        // A copy's mask only fits the schema of its own source.
+        // The source must be the one that the copy was made from: `--mask` fits only that schema.
         const auto ofSource = plan::annotationOf(copy, kSourceAnnotation);
         if (!ofSource.empty() && ofSource != named_.key.str()) {
             return complain(key_.str() + " is a copy of " + ofSource + ": name that as the source",
@@ -124,7 +124,8 @@ class Run {
         return make(copy);
     }
 
-    // The Job comes first, so that nothing is created if the caller may not read the backups.
+    // Starts the Job that restores the source application's backup. It is called before the copy is
+    // created, so that no copy is left behind if the user may not read the backups.
     base::Status startSource(SourceJob& job) const {
         const auto database = restoredDatabase(source_, flags_);
         if (!database) {
@@ -177,7 +178,9 @@ class Run {
         job.remove();
         done = done ? follower.finish() : done;
         follower.reportIsolation();
-        // The copy stays, and must continue as soon as its mask is corrected.
+        // This command delays the copy's migration with an annotation. With --load, the copy is
+        // kept even after a failure, so the annotation must go. Otherwise the migration would still
+        // wait after the user has fixed the failure, such as a wrong `--mask` command.
         if (const auto lifted = flags_.load ? follower.liftHold() : base::Status(); !lifted) {
             std::cerr << "warning: the copy may wait five minutes before it goes on: "
                       << lifted.error().message << "\n";
@@ -241,7 +244,8 @@ int copyCommand(const Globals& globals, const Flags& flags) {
         }
         Source source{
             .object = named.json, .app = std::move(*app), .volumeGiB = volumeGiBOf(named)};
-        // With --image, the copy tries a new release, and that needs the spec's settings.
+        // The source's pods may still run an older spec, for example while a migration is pending.
+        // The copy then gets that spec. With --image it gets the newest, to test a new release.
         if (auto serving = flags.image.empty() && !flags.load
                                ? releaseServingInstead(named.client, source.app)
                                : std::nullopt) {

@@ -39,7 +39,8 @@ void dropMemoryParameters(Json& database) {
                 [](const Json& one) { return kOfMemory.contains(textAt(one, "/name")); });
 }
 
-// A copy's backups go to a PVC with their own passphrase, because the source's keys can write.
+// Removes the copy's backups, or with `--with backups` sends them to a PVC with a new passphrase.
+// The copy must not get the source's bucket credentials, which can write to the source's backups.
 void shrinkBackups(Json& database, const Flags& flags, Draft& out) {
     keepIfAsked(database, "backup", "backups", flags, out);
     if (flags.asksFor("backups")) {
@@ -89,7 +90,8 @@ void shrinkBucket(const Flags& flags, Json& bucket, Draft& out) {
                        "with --allow-egress, and can then change and delete its files");
         return;
     }
-    // --secret means a restore from a bucket, which brings the files too (plan::restoresFiles).
+    // With --secret, the copy is restored from backups in object storage. Those also contain the
+    // files of the application's bucket.
     if (!bucket.contains("external") && !flags.secret.empty() && !flags.mask) {
         out.note("its bucket gets the files of the backup");
         return;
@@ -103,7 +105,8 @@ void shrinkBucket(const Flags& flags, Json& bucket, Draft& out) {
     }
 }
 
-// Workers with `http` serve a part of the site, so a copy needs them as it needs web pods.
+// Removes the workers from the copy, unless `--with workers` is given. Workers with `http` always
+// stay, because they serve a part of the site.
 void keepWorkers(const Flags& flags, Json& spec, Draft& out) {
     bool leftOut = false;
     removeItems(spec, "workers", [&](const Json& worker) {
@@ -152,8 +155,9 @@ void shrinkServers(const Source& source, const Flags& flags, Json& spec, Draft& 
     }
 }
 
-// Adds the restore from the source's bucket. The copy shares only a Secret that has nothing but the
-// passphrase, and only in the source's namespace.
+// Makes the copy restore from the source's backup bucket, with the read-only keys in --secret. The
+// backups' passphrase comes from --secret too if the copy is in another namespace, or if the source
+// keeps the passphrase in one Secret with its own bucket keys, which the copy must not get.
 base::Status restoreFromBucket(const Source& source, const Flags& flags, Json restore, Json& spec,
                                Draft& out) {
     const auto& backup = *source.app.database->backup;
@@ -221,7 +225,7 @@ base::Status addData(const Source& source, const Flags& flags, Json& spec, Draft
 base::Status addCopySection(const Flags& flags, base::WallTime now, Json& spec) {
     spec["deletionPolicy"] = "Delete";
     spec["copy"] = Json::object();
-    // The default is written too, because an operator before 0.9 isolates only on request.
+    // `isolated` is always written, because operators before 0.9 do not isolate a copy by default.
     spec["copy"]["isolated"] = !flags.allowEgress;
     if (flags.mask) {
         const auto command = maskCommand(*flags.mask);
@@ -315,7 +319,6 @@ base::Result<Draft> draftOf(const Source& source, const Flags& flags, base::Wall
     spec.erase("maintenance");
     shrinkPrograms(source, flags, spec, out);
     shrinkServers(source, flags, spec, out);
-    // Each step builds on the previous one.
     auto done = addCopySection(flags, now, spec);
     done = done ? addData(source, flags, spec, out) : done;
     done = done ? separateEntrance(app, flags, spec, out) : done;
@@ -331,7 +334,8 @@ base::Result<Draft> draftOf(const Source& source, const Flags& flags, base::Wall
                       {"namespace", space},
                       {"annotations", {{kSourceAnnotation, app.namespace_ + "/" + app.name}}}}},
                     {"spec", std::move(spec)}};
-    // A field that this plugin does not know could lead to the source's data.
+    // Parsing also rejects fields that this plugin does not know. Such a field could give the copy
+    // access to the source's data.
     if (const auto checked = api::parseScalableApp(out.manifest); !checked) {
         return base::fail("the copy would be invalid: " + checked.error().message);
     }

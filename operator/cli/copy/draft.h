@@ -1,4 +1,4 @@
-// Derives the manifest of a copy from the spec of its source.
+// Derives the manifest for a copy of a ScalableApp from the spec of the original (the source).
 #pragma once
 
 #include <set>
@@ -17,14 +17,14 @@ inline constexpr const char* kSourceAnnotation = "scalableapp.dev/copy-of";  // 
 struct Source {
     base::Json object;
     api::ScalableApp app;
-    int64_t volumeGiB = 0;  // the present size of the database's volume; 0: unknown
+    int64_t volumeGiB = 0;  // the current size of the database's volume, or 0 if unknown
 };
 
 struct Draft {
     base::Json manifest = {};
-    std::vector<std::string> leftOut = {};  // as in "jobs: --with jobs"
+    std::vector<std::string> leftOut = {};  // omitted parts with advice: "jobs: --with jobs"
     std::vector<std::string> notes = {};
-    std::string riskToSource = {};  // repeats one of the notes
+    std::string riskToSource = {};  // the note on how the copy could affect its source
     // The objects that the copy's pods need and that the operator does not create.
     std::set<std::string> secrets = {};
     std::set<std::string> configMaps = {};
@@ -35,11 +35,11 @@ struct Draft {
 
 std::string namespaceOfCopy(const api::ScalableApp& source, const Flags& flags);
 
-// Returns the `database` section of a restore to --time, or an error if the source has no such backup.
+// Returns a `database` section that restores the source as of --time. Fails without a backup.
 base::Result<base::Json> restoredDatabase(const Source& source, const Flags& flags);
 
-// Removes each field below `value` that names a Secret, a host or an account, unless another step of
-// draftOf() chooses its value for the copy. A new field therefore never leads to the source.
+// Removes each field below `value` that names a Secret, a host or an account, unless draftOf()
+// handles that field itself. So a field added to the API later cannot connect a copy to its source.
 void dropOtherReferences(base::Json& value, const std::string& path, Draft& out);
 
 base::Result<Draft> draftOf(const Source& source, const Flags& flags, base::WallTime now);

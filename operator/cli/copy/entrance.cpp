@@ -33,7 +33,8 @@ bool mayRestrictAccess(const std::string& annotation) {
     return std::regex_search(annotation, kRestricts);
 }
 
-// Rewrites the source's host names, and removes annotations that could still take its visitors.
+// Replaces the source's host names in annotations with the copy's. Removes the annotations that
+// could still divert the source's traffic to the copy.
 void separateAnnotations(const api::ScalableApp& source, const Flags& flags, Json& owner,
                          Draft& out) {
     static const std::regex kClaims(
@@ -46,7 +47,8 @@ void separateAnnotations(const api::ScalableApp& source, const Flags& flags, Jso
         const auto value = textAt(one, "/value");
         const auto own =
             Addresses(source, {.name = "", .namespace_ = "", .host = flags.host}).rewritten(value);
-        // The copy's host may be a subdomain of the source's.
+        // `others` is searched for source hosts that the rewrite missed. It has "-" in place of the
+        // copy's host, because a host such as "test.shop.com" would match the source's "shop.com".
         const auto others =
             Addresses(source, {.name = "", .namespace_ = "", .host = "-"}).rewritten(value);
         const bool namesSource = std::ranges::any_of(hosts, [&](const std::string& host) {
@@ -68,7 +70,8 @@ void separateAnnotations(const api::ScalableApp& source, const Flags& flags, Jso
     });
 }
 
-// Reports the annotations of a source that has only a Service. They mean nothing to the copy's Ingress.
+// Tells the user that the annotations of the source's Service are left out. The copy is exposed
+// through an Ingress, on which they would have no effect.
 void leaveOutServiceAnnotations(const Json& balancer, Draft& out) {
     for (const char* list : {"/annotations", "/service/annotations"}) {
         for (const auto& one : base::arrayAt(balancer, list)) {
@@ -122,7 +125,8 @@ base::Status setHost(const api::ScalableApp& source, const Flags& flags, Json& b
     return {};
 }
 
-// Moves the workers' routes from the source's first host to the copy's, and removes all others.
+// Moves the workers' HTTP routes on the source's main host to the copy's host. Routes on any other
+// host are removed.
 void separateRoutes(const api::ScalableApp& source, const Flags& flags, Json& spec, Draft& out) {
     for (size_t i = 0; i < base::arrayAt(spec, "/workers").size(); ++i) {
         auto& worker = spec["workers"][i];
@@ -141,7 +145,9 @@ void separateRoutes(const api::ScalableApp& source, const Flags& flags, Json& sp
     }
 }
 
-// The copy keeps HAProxy even if the source has it only for a canary, autoscaling or a route.
+// Reduces the copy's load balancer settings. The source may have HAProxy only because of a canary,
+// scaling by requests or a worker's route, and the copy may lack those features. Setting
+// `algorithm` then makes the operator run HAProxy for the copy too.
 void shrinkBalancer(const api::ScalableApp& source, const Flags& flags, Json& balancer) {
     balancer.erase("replicas");
     const bool lostReason =

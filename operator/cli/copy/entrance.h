@@ -1,4 +1,5 @@
-// Keeps the source's visitors and its other region away from a copy: `loadBalancer`, `cdn` and `geo`.
+// Rewrites a copy's `loadBalancer`, `cdn` and `geo`, so that the copy gets none of the source's
+// traffic and does not connect to the source's other region.
 #pragma once
 
 #include "cli/copy/draft.h"

@@ -33,7 +33,7 @@ base::Result<std::vector<std::string>> maskCommand(const std::string& text) {
         !words.front().contains('=')) {
         return words;
     }
-    // Kubernetes expands $(NAME) in a command, and reduces $$ to $.
+    // Escapes `$(` and `$$` with another `$`, because Kubernetes would expand them in a command.
     std::string script;
     for (size_t i = 0; i < text.size(); ++i) {
         const bool special = text.compare(i, 2, "$$") == 0 || text.compare(i, 2, "$(") == 0;

@@ -1,4 +1,4 @@
-// The command line of `copy`, and the values that have to be parsed.
+// The flags of `kubectl scalableapp copy`, and the parsers for their values.
 #pragma once
 
 #include <chrono>
@@ -13,7 +13,7 @@ namespace cli::copying {
 struct Flags {
     std::string source = {};
     std::string name = {};
-    std::string namespace_ = {};  // empty: the source's namespace
+    std::string namespace_ = {};  // the copy's namespace; defaults to the source's
     bool apply = false;
     bool load = false;
     bool empty = false;
@@ -28,7 +28,7 @@ struct Flags {
     std::vector<std::string> with = {};
     std::vector<std::string> env = {};      // NAME=VALUE
     std::vector<std::string> envFrom = {};  // names of Secrets
-    std::vector<std::string> regions = {};  // NAME=DATABASE,WEB
+    std::vector<std::string> regions = {};  // NAME=DATABASE,WEB: the copy's addresses in a region
     std::optional<double> maxLockSeconds = {};
     int timeoutSeconds = 7200;
 
@@ -38,7 +38,8 @@ struct Flags {
 // Returns the values that --with accepts.
 const std::vector<std::string>& optionalParts();
 
-// Returns --mask as a container's command. Plain words get no shell, which the image may lack.
+// Converts --mask, the command that anonymizes the copy's data, to a container command. It uses a
+// shell only if the text has shell syntax, because the image may have no shell.
 base::Result<std::vector<std::string>> maskCommand(const std::string& text);
 
 // Parses a duration such as "3d", "12h", "90m" or "45s".

@@ -24,7 +24,7 @@ using std::chrono::steady_clock;
 
 constexpr std::chrono::milliseconds kCopyPoll{500};
 constexpr std::chrono::minutes kHoldFor{5};
-// How long a stall must last to count, because its cause may be gone in the operator's next reconcile.
+// The command fails only after the copy has been Stalled this long, as the condition may be brief.
 constexpr std::chrono::seconds kStalledFor{5};
 
 std::string endOfHold() {
@@ -168,7 +168,8 @@ base::Status Follower::load(const Target& source, SourceJob& job) {
     }
     loaded->erase("leftOut");
     report_["data"] = *loaded;
-    // Another load has finished in the meantime, and may already have advanced the copy's step.
+    // Another `copy --load` may have loaded the data first. If the copy no longer waits for data,
+    // its PVCs need not be marked as loaded.
     if (loaded->contains("loadedBefore") && refresh() && !isAt(CopyStep::WaitingForData)) {
         return {};
     }
@@ -188,7 +189,7 @@ std::optional<Json> Follower::podOfJob(const std::string& job) const {
     return newest == pods.end() ? std::nullopt : std::make_optional<Json>(*newest);
 }
 
-// Prints the Job's log now, because the copy may be deleted next.
+// Prints the end of the Job's log, which would be lost if the copied application is deleted next.
 void Follower::showLog(const std::string& job) const {
     const auto pod = podOfJob(job);
     if (!pod) {

@@ -1,6 +1,7 @@
-// Takes an existing copy from its empty database to Ready: streams the data, waits for the mask, and
-// measures the migration. The operator enforces the order (plan/common/copy_gate.h). Calls block the
-// main thread until the step ends, --timeout passes, or the user interrupts.
+// Takes a test copy of an application from an empty database to Ready. It streams the data in,
+// waits until the data is anonymized, and reports the duration and locks of the schema migration.
+// The operator enforces this order (plan/common/copy_gate.h). Calls block until their step ends,
+// --timeout passes, or the user interrupts.
 #pragma once
 
 #include <functional>
@@ -21,12 +22,13 @@ class Follower {
 
     base::Status load(const Target& source, SourceJob& job);
     base::Status finish();
-    // Adds the verdict to the report, and prints the warnings of a copy that runs without isolation.
+    // Adds the result of the copy's network isolation test to the report, and prints related
+    // warnings.
     void reportIsolation();
-    // Lets the operator release the data, which it would otherwise do only when the hold expires.
+    // Removes the PVC annotation that delays the copy's migration, instead of letting it expire.
     base::Status liftHold();
 
-    // Whether the application's pods may use the data.
+    // Whether the copy has reached the step Released, at which its own pods may use the data.
     bool isReleased() const { return released_; }
 
   private:
@@ -34,7 +36,7 @@ class Follower {
     base::Status await(const std::function<bool()>& done, bool hasDeadline);
     base::Status refresh();
     bool isAt(api::CopyStep step) const { return seen_.copy->step == step; }
-    // Returns a condition without a type if the copy has none of this type.
+    // Returns the copy's status condition of this type, or an empty Condition if there is none.
     api::Condition condition(const std::string& type) const;
     // Annotates the database's PVCs. Fails if there is none, or if one cannot be changed.
     base::Status annotateClaims(const base::Json& annotations);
@@ -51,7 +53,7 @@ class Follower {
     base::SteadyTime deadline_;
     api::AppStatus seen_;  // the copy's status, as it was last read
     std::string said_;
-    bool holds_;  // keeps the operator from starting the migration
+    bool holds_;  // a PVC annotation delays the migration until the plugin watches its locks
     base::SteadyTime nextHold_;
     bool released_ = false;
 };

@@ -41,7 +41,8 @@ base::Status checkExist(kube::Client& client, const kube::ResourceType& type,
     return {};
 }
 
-// Refuses the source's own keys, which can write. Only the store knows what other keys may do.
+// Fails if --secret has the source application's own bucket credentials, with which the copy could
+// delete its backups. Other credentials pass, because their permissions cannot be checked here.
 base::Status checkKeys(kube::Client& client, const api::ScalableApp& source, const Flags& flags,
                        const Draft& draft) {
     const auto given = client.get(secretType(), {namespaceOfCopy(source, flags), flags.secret}, {});
@@ -64,7 +65,7 @@ base::Status checkKeys(kube::Client& client, const api::ScalableApp& source, con
     for (const std::string key :
          {"AWS_ACCESS_KEY_ID", "key.json", "AZURE_STORAGE_KEY", "AZURE_STORAGE_SAS_TOKEN"}) {
         const auto value = textAt(keys, "/data/" + key);
-        // The key of an Azure account cannot be limited.
+        // An Azure account key is always refused, because it cannot be made read-only.
         if (!value.empty() &&
             (key == "AZURE_STORAGE_KEY" || value == textAt(writing, "/data/" + key))) {
             return base::fail("--secret " + flags.secret + " has a `" + key +
@@ -74,7 +75,8 @@ base::Status checkKeys(kube::Client& client, const api::ScalableApp& source, con
     return {};
 }
 
-// Deletes the objects with the copy's label that are not older than the copy, and returns their number.
+// Deletes the objects of `type` that have the label of `copy` and are not older than `copy`.
+// Returns how many it found, including those that are already being deleted.
 base::Result<size_t> removeCreated(kube::Client& client, const kube::ResourceType& type,
                                    const api::ScalableApp& copy) {
     const auto list = client.list(type, labelledAs({copy.namespace_, copy.name}), {});
@@ -130,15 +132,16 @@ base::Status checkReferences(kube::Client& client, const api::ScalableApp& sourc
     return done && !flags.secret.empty() ? checkKeys(client, source, flags, draft) : done;
 }
 
-// Ignores interrupts, because an interrupt may be the reason for the removal.
+// Ctrl-C does not stop this function, because it may be cleaning up after a Ctrl-C.
 base::Status removeCopy(kube::Client& client, const api::ScalableApp& copy) {
     const auto removed =
         client.remove(reconcile::scalableApps(), {copy.namespace_, copy.name}, copy.uid, {});
     if (!removed && !removed.error().is(kube::ErrorKind::NotFound)) {
         return base::fail(removed.error().str());
     }
-    // A PVC that was only just created has no owner yet. Once the PVCs are gone, so are the pods for
-    // which the operator would create a Secret again.
+    // The PVCs are deleted explicitly, because a new PVC has no owner reference yet. Waiting for
+    // them also waits for the pods, since a PVC stays while a pod uses it. Only then are the
+    // Secrets deleted, because the operator recreates them while a pod exists.
     const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(2);
     auto left = removeCreated(client, claimType(), copy);
     while (left && *left > 0) {

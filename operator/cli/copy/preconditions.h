@@ -1,4 +1,4 @@
-// Checks the cluster before a copy is created, and removes a failed copy. Calls block on the API server.
+// Checks that an application can be copied, and removes a failed copy. All calls are blocking.
 #pragma once
 
 #include <string>
@@ -9,14 +9,15 @@
 
 namespace cli::copying {
 
-// Returns the PVCs of the application. `tier` may be empty.
+// Returns the PVCs of one tier of the application, or of all tiers if `tier` is empty.
 kube::ApiResult<std::vector<base::Json>> claimsOf(kube::Client& client, const kube::ObjectKey& app,
                                                   const std::string& tier);
 
 // Checks that no application or leftover PVC has the name. Unreadable objects are ignored.
 base::Status checkNameIsFree(kube::Client& client, const kube::ObjectKey& copy);
 
-// Checks that the Secrets and ConfigMaps exist, and that --secret lacks the source's backup keys.
+// Checks that the copy's Secrets and ConfigMaps exist, and that --secret does not contain the
+// credentials with which the source writes its backups.
 base::Status checkReferences(kube::Client& client, const api::ScalableApp& source,
                              const Flags& flags, const Draft& draft);
 

@@ -42,7 +42,8 @@ class Separation {
           generated_(generatedNamesOf(source)) {}
 
     base::Status separate(Json& spec) {
-        // The Services of a refused tier are unknown, so variables would still lead to the source.
+        // If the operator refuses a tier's spec, that tier's Service names are unknown. Variables
+        // with those names could not be rewritten, and would point the copy at the source.
         if (!generated_.refusals.empty()) {
             return base::fail("correct the spec of " + source_.name +
                               " first: " + generated_.refusals.front());
@@ -94,7 +95,7 @@ class Separation {
     }
 
     void separateArguments(Json& process, const std::string& field) {
-        std::string previous;  // such as --host
+        std::string previous;  // the previous argument, which may be a flag such as --host
         for (size_t i = 0; i < base::arrayAt(process, "/" + field).size(); ++i) {
             const auto word = textAt(process[field][i], "");
             if (const auto own = rewriteAddresses(word, previous.starts_with('-') ? previous : "");
@@ -116,7 +117,8 @@ class Separation {
         }
     }
 
-    // Returns whether the copy may use the Secret. A generated Secret's name is changed to the copy's.
+    // Whether the copy may use the Secret. If the operator generated it, `name` is changed to the
+    // copy's own Secret.
     bool admitsSecret(Json& name, bool isMounted = false) {
         const auto secret = name.get<std::string>();
         if (withKeys_.contains(secret)) {
@@ -144,7 +146,8 @@ class Separation {
             out_.leaveOut("the variable " + name + ", which has a password: --env");
             return false;
         }
-        // Matches a value or a URL's host that comes from other variables, which are checked too.
+        // Matches a value that consists of $(NAME) references, or a URL whose host is such a
+        // reference. The user needs no warning, as the referenced variables are checked too.
         static const std::regex kDerived(
             R"((\$\([-.\w]+\))+|[-+.:\w]+://([^/@]*@)?\$\([-.\w]+\)(:[^/@]*)?([/?].*)?)");
         if (const auto own = rewriteAddresses(value, name); own != value) {
@@ -211,7 +214,8 @@ class Separation {
         }
     }
 
-    // Labels could put a pod behind the source's Service, and the rest can give it any identity.
+    // Removes pod overrides unless the user asks for them. Labels could put the copy's pods behind
+    // the source's Service, and the other fields could give them the source's identity.
     void separateOverrides(Json& overrides) {
         for (const char* field :
              {"labels", "annotations", "serviceAccountName", "podTemplatePatch"}) {
@@ -260,7 +264,8 @@ class Separation {
     Draft& out_;
     std::set<std::string> withKeys_;
     GeneratedNames generated_;
-    std::set<std::string> kept_;  // literal variables that no other note names
+    // The variables that have the same value as in the source, and no note of their own.
+    std::set<std::string> kept_;
     std::map<std::string, std::string> given_;
 };
 

@@ -1,6 +1,6 @@
-// Keeps the source's credentials, volumes and identities away from the pods of a copy. References to
-// the source's generated Secrets and servers are redirected to the copy's. The user's Secrets are left
-// out unless they are requested, and Secrets with keys to the source's data are always left out.
+// Edits the spec of an application's copy, so that its pods get none of the source's credentials,
+// volumes and identities. References to the source's servers and operator-made Secrets are changed
+// to the copy's. Other Secrets need `--with secrets`, and must not unlock the source's data.
 #pragma once
 
 #include <functional>

@@ -17,14 +17,15 @@ using std::chrono::steady_clock;
 constexpr std::chrono::milliseconds kProgramPoll{50};
 constexpr std::chrono::seconds kAnswerWithin{60};
 
-// The fixed start of the error of `copies.load` whose input ends early (patroni/copies/stream.py).
-// The bundle of 0.8 reports no other sign of that.
+// The start of the error message of the Python module `copies.load` if its input ends early
+// (patroni/copies/stream.py). The text is matched because pods from operator 0.8 give no other sign
+// of that case.
 constexpr std::string_view kStreamEnded = "the stream ended";
 
 }  // namespace
 
 Pipe::Pipe() {
-    // Without a pipe the reader gets no input, and reports that.
+    // A failure is not reported here: the reading program then gets no input, and reports an error.
     if (base::openPipe(ends_.data()) != 0) {
         ends_ = {-1, -1};
     }
@@ -104,7 +105,8 @@ base::Result<Json> streamData(const Container& from, const Container& to, const 
         loaded->update(dumped.value_or(Json::object()));
         return loaded;
     }
-    // The side of the pipe that fails first makes the other side fail too.
+    // A failure on one side of the pipe fails both programs. The dump failed first if the load only
+    // complains that its input ended early.
     const bool ofDump = !dumped && loaded.error().message.starts_with(kStreamEnded);
     return base::fail(ofDump ? "the backup cannot be read: " + dumped.error().message
                              : "the data cannot be loaded: " + loaded.error().message);

@@ -18,12 +18,13 @@ struct Container {
     std::string name;
 };
 
-// Pipes `copies.dump` into `copies.load`, so the data is never on the caller's disk. Returns the
-// results of both programs in one object.
+// Copies the databases by piping the script `copies.dump` in `from` into `copies.load` in `to`, so
+// the data is never on the user's disk. Returns the results of both scripts in one object.
 base::Result<base::Json> streamData(const Container& from, const Container& to,
                                     const Words& databases, base::SteadyTime deadline);
 
-// Returns `tables` and `warnings`, as the primary has counted them after the mask.
+// Asks the copy's primary how many rows the anonymizing command (`copy.mask`) changed. Returns JSON
+// with the fields `tables` and `warnings`.
 base::Result<base::Json> maskedRows(const Container& primary);
 
 class Pipe {
@@ -58,13 +59,15 @@ class Program {
     std::string said_;
 };
 
-// Runs `copies.locks`, which also ends and cleans up if the plugin is killed, because its input ends.
+// Records the table locks that a migration takes, by running `copies.locks` on the primary. That
+// script cleans up and exits when its input closes, even if the plugin is killed.
 class LockWatch {
   public:
     LockWatch(const Container& primary, const Words& databases);
 
     base::Status awaitStart();
-    // Ends the watch, and returns `locks` and `gaps`.
+    // Stops recording. Returns JSON with `locks`, and with `gaps`, which says what may have been
+    // missed.
     base::Result<base::Json> finish();
 
   private:

@@ -1,6 +1,7 @@
-// The output of `copy`. The report is also the output for programs: name, namespace, ready, seconds,
-// masked, expiresAt, leftOut, notes, error, `data` {backup, lastTransactionAt, sizeMiB}, `mask`
-// {tables, warnings} and `migration` {image, succeeded, seconds, locks, gaps}.
+// The output of `copy`. The report is a JSON object, which `-o json` prints as it is. Its fields
+// are name, namespace, ready, seconds, masked, expiresAt, leftOut, notes, error, `data` {backup,
+// lastTransactionAt, sizeMiB}, `mask` {tables, warnings} and `migration` {image, succeeded,
+// seconds, locks, gaps}.
 #pragma once
 
 #include <string>

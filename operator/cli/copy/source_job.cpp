@@ -18,7 +18,7 @@ using base::Json;
 using base::textAt;
 
 constexpr const char* kSourceRole = "copy";
-// How long a finished Job stays, so that its failure can be read. Its PVC keeps the data until then.
+// How long a finished Job stays, so that its failure can be read. Its PVC is deleted with it.
 constexpr int64_t kKeepEndedSeconds = 60;
 
 const kube::ResourceType& jobType() {
@@ -52,7 +52,7 @@ base::Result<Json> sourceJobOf(const api::ScalableApp& source, const Json& rehea
     auto& container = pod["spec"]["containers"][0];
     container["command"][3] = "copies.source";
     container["command"].push_back(textAt(database, "/restore/targetTime"));
-    // The image differs only if the restore goes back to an earlier major version.
+    // The PostgreSQL image differs from the source's only for a backup of an older major version.
     if (const auto image = textAt(database, "/image", source.database->image);
         image != source.database->image) {
         container["image"] = image;
@@ -69,7 +69,8 @@ base::Result<Json> sourceJobOf(const api::ScalableApp& source, const Json& rehea
     metadata["generateName"] = source.name + "-copy-";
     metadata["labels"][api::kRoleLabel] = kSourceRole;
     api::addCommonMetadata(source.commonMetadata, metadata);
-    // The operator would remove a Job that its application controls.
+    // The ScalableApp owns the Job, but not as its controller, or the operator would delete the
+    // Job.
     if (metadata.contains("ownerReferences")) {
         metadata["ownerReferences"][0].erase("controller");
         metadata["ownerReferences"][0].erase("blockOwnerDeletion");
@@ -95,7 +96,7 @@ base::Status SourceJob::start(const Json& database, int64_t timeoutSeconds) {
     if (!job) {
         return base::fail(job.error().message);
     }
-    // Kubernetes counts from a time that it has rounded down.
+    // The Job's own deadline can come a second early, as Kubernetes rounds its start time down.
     deadline_ = std::chrono::steady_clock::now() + std::chrono::seconds(timeoutSeconds - 1);
     const auto created = source_.client.create(jobType(), *job, {});
     if (!created) {

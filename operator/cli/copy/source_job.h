@@ -1,6 +1,6 @@
-// The Job that restores a backup in the source's namespace, for the plugin to read. It is the source's
-// rehearsal with another program (operator/patroni/copies/source.py). Calls block on requests to the
-// API server.
+// The Job that restores a backup of the source application, so that the plugin can stream the data
+// into a copy. It uses the pod template of the CronJob that tests the source's backups (the
+// "rehearsal"), but runs operator/patroni/copies/source.py. Calls block on the API server.
 #pragma once
 
 #include <string>
@@ -32,7 +32,7 @@ class SourceJob {
   private:
     const Target& source_;
     kube::ObjectKey key_;
-    std::string uid_;            // empty: there is no Job
+    std::string uid_;
     base::SteadyTime deadline_;  // when the Job times out and deletes its pod
 };
 

@@ -7,7 +7,8 @@
 namespace cli {
 namespace {
 
-// Adds the options that shape the manifest, which --load does not change.
+// Adds and returns the options that shape the copy's manifest. They conflict with --load, which
+// only loads data into an existing copy.
 std::vector<CLI::Option*> addShapeOfCopy(CLI::App& command, copying::Flags& flags) {
     const auto add = [&](const char* name, auto& value, const char* type, const char* about) {
         return command.add_option(name, value, about)->type_name(type);
@@ -16,7 +17,7 @@ std::vector<CLI::Option*> addShapeOfCopy(CLI::App& command, copying::Flags& flag
                               const char* about) {
         return add(name, values, type, about)->allow_extra_args(false);
     };
-    // A callback distinguishes an empty value, as from an unset shell variable, from a missing option.
+    // The callback tells an empty value (from an unset shell variable, say) from an omitted option.
     const auto optional = [&](const char* name, std::optional<std::string>& value, const char* type,
                               const char* about) {
         return command

@@ -1,4 +1,4 @@
-// Declares `copy`.
+// Declares the `copy` command.
 #pragma once
 
 #include "cli/common/command_line.h"

@@ -48,8 +48,8 @@ base::Result<Json> askBackupPod(const Target& target, const char* verb) {
                                 {"127.0.0.1", verb});
 }
 
-// Sends a request to the bucket's pod. For `list`, a failure becomes a JSON `error`, so that the
-// database's backups are still listed.
+// Sends a backup request to the pod of the application's file bucket. For `list`, a failure is
+// returned as a JSON `error` field, so that the database's backups are still listed.
 base::Result<Json> askBucketPod(const Target& target, const char* verb) {
     auto answer =
         runPythonModuleInPod(target, plan::bucketPodName(target.app), plan::kBackupContainer,
@@ -60,8 +60,9 @@ base::Result<Json> askBucketPod(const Target& target, const char* verb) {
     return answer;
 }
 
-// Sends `verb` to each cluster's backup pod and, unless `filesText` is null, to the bucket's pod.
-// The JSON output is cluster 0's response, with the others in its `clusters` and `files`.
+// Sends `verb` to the backup pod of each PostgreSQL cluster and, unless `filesText` is null, to the
+// file bucket's pod. The JSON output is cluster 0's response, with the other responses added in the
+// fields `clusters` and `files`.
 int forEachCluster(const Globals& globals, const BackupFlags& flags, const char* verb,
                    std::string (*text)(const Json&), std::string (*filesText)(const Json&)) {
     return withTarget(globals, flags.name, [&](const Target& target) {
@@ -148,8 +149,7 @@ std::string typeOf(const Json& backup) {
                                                                               : "");
 }
 
-// Describes the restorable time range of each database. Times between two ranges cannot be
-// restored.
+// Describes the time range to which each database in the backups can be restored.
 std::string rangesText(const Json& list) {
     const auto& databases = base::arrayAt(list, "/databases");
     if (databases.empty()) {

@@ -1,6 +1,6 @@
-// `kubectl scalableapp backup now|list|discard NAME`. The commands send a request to the backup
-// pod, which works even while the database is down, and then to the pod of the application's own
-// bucket.
+// `kubectl scalableapp backup now|list|discard NAME`. Each command sends its request to the
+// database's backup pod, which works even while the database is down. If the files in `spec.bucket`
+// are backed up too, the command then sends a request to the bucket's pod.
 #pragma once
 
 #include <string>
@@ -18,14 +18,15 @@ struct BackupFlags {
     bool lastSound = false;
 };
 
-// Formats `otherRepositories` of a backup list or of `status.backup`. Empty if there are none.
+// Formats the list of other backup repositories found beside the application's own. Empty if none.
 std::string otherRepositoriesText(const api::BackupStatus& backup);
 
 int backupNowCommand(const Globals& globals, const BackupFlags& flags);
 int backupListCommand(const Globals& globals, const BackupFlags& flags);
 int backupDiscardCommand(const Globals& globals, const BackupFlags& flags);
 
-// Formats the response of operator/patroni/backup/request.py, with `location` added to it.
+// Formats the database's backups. `list` is the response of operator/patroni/backup/request.py, to
+// which the caller has added the repository's `location`.
 std::string backupListText(const base::Json& list);
 
 // Formats the response of operator/patroni/backup/files/request.py, or an object with an `error`.

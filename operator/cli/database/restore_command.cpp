@@ -41,7 +41,8 @@ std::string asRfc3339(const std::string& time) {
            (parts[4].matched ? parts.str(4) : ":00");
 }
 
-// Returns the earlier database that `time` belongs to, or null for the newest database.
+// A backup repository can hold several successive databases, for example if one was deleted and
+// created again. Returns the database that existed at `time`, or null if that is the newest one.
 const api::BackedUpDatabase* earlierDatabaseAt(const api::BackupStatus& backup,
                                                const std::string& time) {
     const auto& databases = backup.databases;
@@ -73,8 +74,9 @@ std::string imageOfMajor(const std::string& image, int64_t major) {
                : "";
 }
 
-// Limits `time` to the end of a replaced database's archive. Users tend to give the time when they
-// deleted the database, which is after that end.
+// Returns the time to restore to, usually `time`. A user who deleted and recreated a database tends
+// to give the time of the deletion, which is after the old database's last archived WAL. In that
+// case, this returns the time at which that archive ends.
 std::string targetTimeFor(const api::ScalableApp& app, const std::string& time) {
     const auto* database = earlierDatabaseAt(*app.status.backup, time);
     base::WallTime target;
@@ -106,7 +108,7 @@ std::string notesFor(const api::ScalableApp& app, const std::string& time) {
     return out;
 }
 
-// Returns the end of an error message if `target` is in a gap of the WAL archive. Otherwise empty.
+// If `target` is in a gap of the WAL archive, returns " is in a gap ..." for an error, or else "".
 std::string gapAt(const api::BackupStatus& backup, base::WallTime target) {
     base::WallTime bound;
     for (const auto& gap : backup.gaps) {
@@ -120,8 +122,8 @@ std::string gapAt(const api::BackupStatus& backup, base::WallTime target) {
     return "";
 }
 
-// Returns why `time` cannot be restored, going by the status's ranges of undamaged backups. The
-// status's `latest` may be five minutes old, so only the database members check the upper end.
+// Returns why the backups in the status cannot restore `time`, or "". A time after the end of the
+// WAL archive passes, because the status may be five minutes old. The database pods check that.
 std::string timeProblem(const api::ScalableApp& app, const std::string& time, bool allowDamaged) {
     base::WallTime target;
     if (time.empty()) {
@@ -160,7 +162,8 @@ std::string timeProblem(const api::ScalableApp& app, const std::string& time, bo
 Json sourceOf(const Json& object, const api::ScalableApp& app, const api::Backup& backup) {
     if (!backup.bucket) {
         Json out{{"application", app.name}};
-        // The backup pod decrypts the database's backups, but not the copies of the files.
+        // The source's backup pod decrypts database backups for the new application, but not the
+        // backups of uploaded files. The new application needs the passphrase for those.
         if (plan::hasOwnBucket(app) && !backup.encryptionSecretName.empty()) {
             out["encryptionSecretName"] = backup.encryptionSecretName;
         }
@@ -172,7 +175,8 @@ Json sourceOf(const Json& object, const api::ScalableApp& app, const api::Backup
     return {{store, std::move(bucket)}, {"encryptionSecretName", backup.encryptionSecretName}};
 }
 
-// Returns the `restore --swap` command line, whose manifest must have the same `database.restore`.
+// Returns the `restore --swap` command for the user to run next. It repeats this command's flags,
+// so that both manifests have the same `database.restore`.
 std::string swapCommand(const api::ScalableApp& app, const Json& manifest,
                         const RestoreFlags& flags) {
     std::string out = "kubectl scalableapp restore " + app.name + " -n " + app.namespace_;
@@ -230,8 +234,8 @@ std::string stepsFor(const api::ScalableApp& app, const Json& manifest, const Re
     return out;
 }
 
-// Returns the release that fits the restored data. `named` is null if the cluster does not have the
-// release history of the restored database.
+// Returns the release that was running at the restore's target time. Pass null for `named` if the
+// Kubernetes cluster has no release history for the restored database, as with -f.
 RestoredRelease releaseForRestore(const NamedApp* named, const Json& object, const Json& manifest,
                                   bool isSwap) {
     if (named == nullptr) {
@@ -258,8 +262,8 @@ std::string asComments(const std::vector<std::string>& notes) {
     return out;
 }
 
-// Lists the backup copies of the bucket's files. Returns null if the bucket's pod cannot be
-// reached, which does not prevent a restore.
+// Lists the backups of the bucket's files. Returns null if the bucket's pod cannot be reached,
+// which does not prevent a restore.
 Json listOfCopies(const Globals& globals, const NamedApp* named, const api::ScalableApp& app,
                   const std::string& time) {
     if (named == nullptr || !plan::copiesFiles(app)) {
@@ -288,7 +292,6 @@ std::string repositoriesNote(const api::ScalableApp& app, const std::string& cho
                      ". --repository chooses among these:\n" + table;
 }
 
-// Runs both checks of a swap and returns their notes. `session` is null if there is no cluster.
 base::Result<std::vector<std::string>> checkSwapAndConfigMaps(const Session* session,
                                                               const api::ScalableApp& original,
                                                               Json& manifest, bool keepsName) {
@@ -305,8 +308,8 @@ base::Result<std::vector<std::string>> checkSwapAndConfigMaps(const Session* ses
     return all;
 }
 
-// Checks a swap. With -f (`named` is null), the cluster may have the restored application, or there
-// may be no cluster at all.
+// Checks the manifest of `restore --swap` against the Kubernetes cluster. With -f, `named` is null,
+// so this function opens its own connection, and goes on without one if that fails.
 base::Result<std::vector<std::string>> checkSwapIn(const Globals& globals, const NamedApp* named,
                                                    const api::ScalableApp& original,
                                                    Json& manifest) {
@@ -363,7 +366,7 @@ int printSwap(const Globals& globals, const NamedApp* named, RestoredRelease rel
     return kOk;
 }
 
-// Prints the restore manifest with its notes. `named` is null for an application from a file.
+// Prints the restore manifest with its notes. `named` is null if the application was read with -f.
 int print(const Globals& globals, const Json& object, const api::ScalableApp& present,
           const RestoreFlags& flags, const NamedApp* named = nullptr) {
     const auto chosen = withChosenRepository(present, flags.repository);
@@ -388,8 +391,8 @@ int print(const Globals& globals, const Json& object, const api::ScalableApp& pr
     if (flags.swap) {
         return printSwap(globals, named, release, *manifest);
     }
-    // No pod runs this image yet, but it becomes the first release, to which a rollback could
-    // return.
+    // Use the web image that was running at the restored time. The image matters even with 0 web
+    // replicas: the operator records it as the first release, and a rollback could return to it.
     (*manifest)["spec"]["web"]["image"] = textAt(release.object, "/spec/web/image");
     const auto time = textAt(*manifest, "/spec/database/restore/targetTime");
     auto notes = repositoriesNote(present, app.uid) + asComments(sizes) +
@@ -458,7 +461,8 @@ base::Result<api::ScalableApp> withChosenRepository(api::ScalableApp app, const 
     if (uid.empty() && backup.decisionNeeded) {
         return base::fail(app.name + " started empty beside earlier backups" + choices);
     }
-    // The backup pod searches for earlier backups only just before it takes its first backup.
+    // A deleted application of the same name may have left a backup repository, which the status
+    // may not list until this application's first backup. So the user has to choose explicitly.
     if (uid.empty() && !backup.location.empty() && !backup.last) {
         return base::fail(app.name + " reports no backup of its own yet" + choices);
     }
@@ -471,7 +475,7 @@ base::Result<api::ScalableApp> withChosenRepository(api::ScalableApp app, const 
         return base::fail("the status lists no repository " + uid + choices);
     }
     app.uid = uid;
-    app.status = api::AppStatus();  // the status's times and gaps belong to another repository
+    app.status = api::AppStatus();  // the status describes another repository than the chosen one
     return app;
 }
 
@@ -504,8 +508,9 @@ base::Result<Json> restoreManifest(const Json& object, const api::ScalableApp& a
     if (flags.allowDamaged) {
         spec["database"]["restore"]["allowDamaged"] = true;
     }
-    // An earlier default image is usually not pinned: the operator chooses it by the backup's
-    // version, and a pinned image would get no patch updates.
+    // `keptImage` is the older image that the database runs because the default image does not fit
+    // its data. Pin it in the manifest, except for a supported default of an older major version
+    // (no DefaultImageNotApplied warning). The operator picks such an image by itself.
     if (const auto& kept = app.status.database->keptImage;
         !std::ranges::contains(api::kEarlierPostgresImages, kept.substr(kept.rfind('/') + 1)) ||
         std::ranges::contains(app.status.warnings, "DefaultImageNotApplied",

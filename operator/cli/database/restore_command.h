@@ -20,26 +20,26 @@ struct RestoreFlags {
     std::string file;  // the manifest file of an application that no longer exists
     std::string time;
     std::string newName;
-    std::string repository = {};  // the UID that names a folder in the bucket
+    std::string repository = {};  // the backup repository to use, named by an application's UID
     bool swap = false;
     bool allowDamaged = false;
 };
 
-// Returns `app` with the UID of the backup repository that `--repository` names. Fails if there is
-// no such repository, or if none is named and the application's own may hold an empty database.
+// Returns `app` with the UID `uid` from `--repository`. This selects a backup repository, because
+// each is named after its application's UID. Fails if there is no such repository. If `app` may
+// have been recreated without its data, the user must choose one, so an empty `uid` fails too.
 base::Result<api::ScalableApp> withChosenRepository(api::ScalableApp app, const std::string& uid);
 
-// Pins the image in `database`, the spec of a new application that gets the data of `app`, if the
-// operator's default image does not fit that data.
+// Pins the image in `database` if the operator's default image cannot use the data of `app`.
+// `database` is the `spec.database` of the new application that gets this data.
 void keepImageOfData(const api::ScalableApp& app, base::Json& database);
 
-// Returns the manifest that restores a backup. Fails if the application has no backup for that
-// time.
+// Returns the manifest that restores a backup. Fails if no backup covers the requested time.
 base::Result<base::Json> restoreManifest(const base::Json& object, const api::ScalableApp& app,
                                          const RestoreFlags& flags);
 
-// Returns YAML comments about the copy of the bucket's files that a restore to `time` uses. `list`
-// is the response of operator/patroni/backup/files/request.py for that time, or null.
+// Returns YAML comments that say which backup of the files in `spec.bucket` a restore to `time`
+// uses. `list` is the response of patroni/backup/files/request.py for that time, or null.
 std::string filesNote(const api::ScalableApp& app, const std::string& time, const base::Json& list);
 
 int restoreCommand(const Globals& globals, const RestoreFlags& flags);

@@ -43,7 +43,7 @@ HistoryAtMoment historyAtMoment(const std::vector<ReleaseEntry>& history, base::
     return out;
 }
 
-// Whether the serving release's migration is the last one that may have run by that moment.
+// Whether the release that served has the same migration as the last release that migrated.
 bool hasLastMigration(const HistoryAtMoment& history,
                       const std::vector<plan::RecordedRelease>& records) {
     if (history.migrated == nullptr) {
@@ -71,7 +71,8 @@ base::Result<RestoredRelease> withSettingsOf(int64_t number, Json app,
     if (plan::differingSettings(plan::releaseSettings(*parsed), record->settings).empty()) {
         return RestoredRelease{.object = std::move(app)};
     }
-    // The status is dropped, because its later migrations do not apply to the restored data.
+    // The status is dropped, so that the rollback ignores migrations that ran after the restored
+    // time.
     app.erase("status");
     app["metadata"]["generation"] = parsed->generation;
     const auto rollback = planRollback(app, records, number);
@@ -119,26 +120,27 @@ RestoredRelease withUnknownRelease(const Json& app, const std::string& why) {
 std::optional<base::WallTime> restoredMoment(const Json& app, const std::string& targetTime,
                                              const Json& restored) {
     const auto finished = api::statusIn<api::AppStatus>(restored).database->restored;
-    // A finished restore may have used another target time than this command.
+    // If the restore has finished, its recorded target time takes precedence over --time.
     if (const auto& time = finished ? finished->targetTime : targetTime; !time.empty()) {
         return parsedTime(time);
     }
     const auto status = api::statusIn<api::AppStatus>(app);
     const auto latest = parsedTime(status.backup->latest);
-    // The archive has grown since the restore began, so the restore's start limits the end time.
+    // `latest`, the last restorable time, keeps advancing, so cap it at the start of the restore.
     const auto began = parsedTime(textAt(restored, "/metadata/creationTimestamp"));
     const auto end = latest && began ? std::min(latest, began) : latest;
     const auto lastCommit = parsedTime(finished->lastTransactionAt);
     if (!end || !lastCommit) {
         return end;
     }
-    // The archive may have been behind: a migration that began after the last commit is not in it.
+    // The data reflects a time between `lastCommit` and `end`. If a migration began in between, its
+    // changes are not in the data, so that time is no later than the migration's start.
     for (const auto& entry : status.web->releases) {
         if (entry.migration && entry.startedAt >= lastCommit && entry.startedAt < end) {
             return entry.startedAt;
         }
     }
-    // The status's `latest` may be five minutes old, so the last restored commit can be later.
+    // `latest` is updated only every five minutes, so the last restored commit can be later.
     return std::max(*end, *lastCommit);
 }
 
@@ -156,7 +158,8 @@ RestoredRelease releaseAt(const Json& app, const std::vector<plan::RecordedRelea
         return withUnknownRelease(app, served + " served, but " + out.error().message + ".");
     }
     out->notes.insert(out->notes.begin(), served + " served. The complete manifest has it.");
-    // The migration is dropped, because some migration tools fail on a schema newer than theirs.
+    // If the data may already have a later release's schema, remove `migration` from the manifest.
+    // Some migration tools fail on a schema that is newer than they know.
     if (!hasLastMigration(history, records) && out->object.at("spec").erase("migration") > 0) {
         out->notes.push_back("The data may already have the migration of " +
                              releaseInWords(*history.migrated) +

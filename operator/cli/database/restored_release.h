@@ -19,12 +19,14 @@ struct RestoredRelease {
     std::vector<std::string> notes = {};  // notes for the user, as whole sentences
 };
 
-// Returns the time up to which a restore has all changes, if known. An empty `targetTime` means the
-// end of the archive. `restored` is the new application, or {} if it does not exist yet.
+// Returns the point in time that the restored data reflects, if known. `app` is the original, and
+// `restored` is the application restored from it, or {} if that does not exist yet. An empty
+// `targetTime` means the end of the WAL archive.
 std::optional<base::WallTime> restoredMoment(const base::Json& app, const std::string& targetTime,
                                              const base::Json& restored);
 
-// Returns the release at `moment`. Pass no `records` if they belong to another database's history.
+// Returns the release that served at `moment`. `records` are the stored releases. Pass an empty
+// list if they belong to a database other than the restored one.
 RestoredRelease releaseAt(const base::Json& app, const std::vector<plan::RecordedRelease>& records,
                           std::optional<base::WallTime> moment);
 

@@ -15,8 +15,9 @@ namespace cli {
 std::vector<std::string> fitVolumes(const api::ScalableApp& app,
                                     const std::vector<base::Json>& claims, base::Json& manifest);
 
-// Copies the database spec and the bucket's storage from the `restored` application into the --swap
-// manifest. The API server refuses smaller volumes, and the operator refuses another restore time.
+// `restore --swap` prints a manifest that the user applies over the live application `restored`.
+// This copies `spec.database` and `spec.bucket.storage` from `restored` into that manifest, because
+// smaller volumes or another restore time could be refused. Returns notes for the user.
 std::vector<std::string> keepRestoredData(const base::Json& restored, base::Json& manifest);
 
 }  // namespace cli

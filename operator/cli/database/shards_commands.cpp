@@ -25,8 +25,8 @@ std::string whyNoShards(const api::ScalableApp& app) {
                : "";
 }
 
-// Whether the shard mover's response has the spec's tables. The mover sees spec changes with a
-// delay.
+// Whether `answer`, from the process that moves shards, lists the same tables as the spec. That
+// process sees spec changes with a delay.
 bool hasTablesOfSpec(const api::Sharding& sharding, const base::Json& answer) {
     return std::ranges::equal(sharding.tables, base::arrayAt(answer, "/tables/sharded"),
                               [](const api::ShardedTable& table, const base::Json& known) {

@@ -1,6 +1,6 @@
-// `kubectl scalableapp shards [check|split|discard] NAME` and `sql NAME --all-shards QUERY`. The
-// list comes from the status. The rest run operator/patroni/shards/request.py on cluster 0's
-// primary.
+// `kubectl scalableapp shards [check|split|discard] NAME` and `sql NAME --all-shards QUERY`. Plain
+// `shards` reads only the status. The other commands run operator/patroni/shards/request.py on the
+// primary of cluster 0.
 #pragma once
 
 #include <optional>

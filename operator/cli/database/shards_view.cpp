@@ -18,7 +18,8 @@
 namespace cli {
 namespace {
 
-// A shard is hot if it has this many times the others' average rate, and at least kLeastHotRate.
+// A shard is hot if it has at least kHotFactor times the other shards' average transactions per
+// second, and at least kLeastHotRate.
 constexpr int64_t kHotFactor = 3;
 constexpr int64_t kLeastHotRate = 20;
 

@@ -34,9 +34,8 @@ std::string shardsText(const api::ScalableApp& app);
 // Returns the shard moves that the spec would cause, given the shard map in the status.
 std::vector<Change> shardMoves(const api::ScalableApp& app);
 
-// Returns the warning of `shards check` about driver settings, and works without
-// `database.sharding`. Empty if the application already connects through a pooler in `Transaction`
-// mode.
+// Returns the warning of `shards check` about the driver settings that a pooler requires, or "" if
+// a pooler in `Transaction` mode is already in use. It does not need `database.sharding`.
 std::string driverCaution(const api::ScalableApp& app);
 
 // These format a response of operator/patroni/shards/request.py.

@@ -45,8 +45,8 @@ base::Result<std::vector<std::string>> checkSwap(const Session& session, Json& m
                            " is not restored yet, so this manifest was not checked. Restore it and "
                            "run this command again, before you stop the original."};
     }
-    // Until the restore finishes, the release is chosen for this command's time, so the times must
-    // match.
+    // The manifest gets the application release that served at the restored time. Until the restore
+    // has finished, that time comes from --time, so --time must equal the restore's target time.
     if (const auto moment = textAt(live, kMoment);
         !status.database->restored && moment != textAt(manifest, kMoment)) {
         return base::fail(key.name + " is being restored to another moment: wait for it, or " +

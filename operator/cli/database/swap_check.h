@@ -1,5 +1,6 @@
-// Checks whether the manifest of `restore --swap` would be refused, while the original still
-// serves.
+// Checks the manifest of `restore --swap`, with which a restored application takes over from the
+// original. If the API server would refuse the manifest, the user learns so before stopping the
+// original.
 #pragma once
 
 #include <string>
@@ -12,8 +13,9 @@
 namespace cli {
 
 // Adapts `manifest` to the restored application, and fails if the API server refuses it in a dry
-// run. Returns notes, which also say what could not be checked. With `keepsName`, the application
-// of that name may still be the original, or an empty one.
+// run. Returns notes for the user, such as what could not be checked. `keepsName` means that the
+// restored application reuses the original's name. Nothing is checked while the original still has
+// that name.
 base::Result<std::vector<std::string>> checkSwap(const Session& session, base::Json& manifest,
                                                  bool keepsName);
 

@@ -53,15 +53,16 @@ std::map<std::string, std::set<std::string>> usedKeysByConfigMap(Json& spec) {
     return out;
 }
 
-// Returns `host` for the line `  "host": "shop-queue",`, and `key` for a line that is only a value.
+// Returns the name of the setting on a config line, such as `host` for `"host": "shop-queue",`.
+// Returns the ConfigMap's `key` if the line is only a value.
 std::string settingOfLine(const std::string& line, const std::string& key) {
     const auto name = line.substr(0, line.find_first_of(":="));
     const auto last = name.find_last_not_of(" \t\"'");
     return name == line || last == std::string::npos ? key : name.substr(0, last + 1);
 }
 
-// Returns the original's host name in a line, or an empty string if there is none. The rest of the
-// line is left out, because it may contain a password.
+// Returns the host name in a config line if it names a server of `original`, the application that
+// was restored from, or "". The rest of the line is left out, as it may contain a password.
 std::string originalNameIn(const std::string& line, const std::string& key,
                            const Addresses& addresses, const std::string& original) {
     constexpr const char* kNameCharacters = "-abcdefghijklmnopqrstuvwxyz0123456789";

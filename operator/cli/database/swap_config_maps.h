@@ -11,10 +11,10 @@
 
 namespace cli {
 
-// Fails with a list of the original's addresses that the ConfigMaps still contain, or returns
-// notes. The original still uses its ConfigMaps, so the user corrects copies whose prefix is the
-// new name, and `manifest` is changed to refer to those copies. `client` is null if there is no
-// cluster.
+// Fails if a ConfigMap that `manifest` uses has addresses of the original application's servers.
+// The original still needs that ConfigMap, so the user must make a corrected copy, prefixed with
+// the new application's name. If the copy exists, `manifest` is changed to use it. Returns notes
+// for the user. `client` is null if no cluster is configured.
 base::Result<std::vector<std::string>> checkConfigMaps(kube::Client* client,
                                                        const api::ScalableApp& original,
                                                        base::Json& manifest);

@@ -12,8 +12,8 @@ namespace {
 
 using base::Json;
 
-// Renames the references to the original's Secrets and Services. It walks the whole spec, because a
-// `podTemplatePatch` can have such references at any depth.
+// Points references to the original application's Secrets and Services at those of its replacement.
+// It walks the whole spec, because a `podTemplatePatch` can have such references at any depth.
 class SwapRenaming {
   public:
     SwapRenaming(const api::ScalableApp& app, const std::string& name, GeneratedNames generated)

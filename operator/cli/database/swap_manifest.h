@@ -7,8 +7,8 @@
 
 namespace cli {
 
-// Returns `object` with the name and the database of `restored`. References to generated Secrets
-// and to Services are changed to those of the new application.
+// Returns the original application's manifest `object` with the name and the database of
+// `restored`. References to generated Secrets and to Services then point to those of `restored`.
 base::Result<base::Json> swapManifest(const base::Json& object, const api::ScalableApp& app,
                                       const base::Json& restored);
 

@@ -105,7 +105,7 @@ void declareRestore(CLI::App& app, CommandLine& line) {
     auto [command, flags] = declareVerb<RestoreFlags>(
         app, line, "restore", "print the manifest of a new application with the data of a backup",
         restoreCommand);
-    // The argument is called `source`, because newer CLI11 versions refuse `name` beside --name.
+    // The argument is called `source`, as newer CLI11 versions treat `name` and --name as a clash.
     command->add_option("source", flags->name, "the ScalableApp")->required()->type_name("NAME");
     command->add_option("--time", flags->time, "the moment to restore; default: the latest")
         ->type_name("RFC3339");

@@ -1,4 +1,4 @@
-// Declares `switchover`, `backup`, `shards`, `sql`, `restore` and `import`.
+// Declares the plugin's commands `switchover`, `backup`, `shards`, `sql`, `restore` and `import`.
 #pragma once
 
 #include "cli/common/command_line.h"

@@ -54,7 +54,8 @@ std::set<std::string> configReadBy(const Json& deployment) {
     return out;
 }
 
-// Returns the versions with which the pods started, for the objects that the operator watches.
+// Returns the ConfigMap and Secret versions that the pods started with, from the annotation that
+// the operator puts on the Deployment.
 ConfigVersions versionsNotedOn(const Json& deployment) {
     ConfigVersions out;
     std::istringstream words(plan::annotationOf(deployment, plan::kConfigAnnotation));
@@ -135,8 +136,7 @@ kube::ApiResult<std::vector<Json>> programDeployments(kube::Client& client,
                       {.namespace_ = app.namespace_, .labelSelector = selector});
 }
 
-// Reads the object as raw text, because the client drops `managedFields`, which has the write
-// times.
+// Reads the object with getRaw(), because get() drops `managedFields`, which has the write times.
 Json ConfigChanges::read(const std::string& object) const {
     const auto slash = object.find('/');
     const auto* type = configTypeOf(object.substr(0, slash));
@@ -154,8 +154,8 @@ std::vector<std::string> ConfigChanges::replaced() const {
     return out;
 }
 
-// Whether the Deployment's pods have an old version of `object`. Comparing write times also finds a
-// change whose command was interrupted, or failed before the restart.
+// Whether the Deployment's pods have an old version of the ConfigMap or Secret `object`. This also
+// finds a Secret that an earlier, interrupted command changed without restarting the pods.
 bool ConfigChanges::isOutdatedIn(const Json& deployment, const std::string& object,
                                  const Json& content) const {
     const auto then = templates_.find(textAt(deployment, "/metadata/name"));
@@ -163,8 +163,8 @@ bool ConfigChanges::isOutdatedIn(const Json& deployment, const std::string& obje
         return false;
     }
     auto pods = podsOf(client_, app_, selectorOfPods(deployment)).value_or({});
-    // A changed template brings new pods, unless it reverts to those that a failed release left
-    // serving.
+    // If the pod template has changed, new pods normally start and read the new config. But if the
+    // change reverts a failed release, the old pods match the template again and keep running.
     if (!base::sameJson(then->second, podTemplateIn(deployment))) {
         std::erase_if(pods, [&](const Json& pod) {
             return api::isDeleting(pod) || !earlierPods_.contains(textAt(pod, "/metadata/uid"));
@@ -240,7 +240,7 @@ base::Result<std::vector<std::string>> ConfigChanges::restartReaders(const Json&
             std::cout << "Restarting " << name << " for " << objectsIn(outdated) << '\n';
             out.push_back(name);
         } else if (!plan::hasOnlyCurrentPods(deployment)) {
-            out.push_back(name);  // the status may not show the operator's restart yet
+            out.push_back(name);  // the operator may be restarting it, so wait for it too
         }
     }
     return out;

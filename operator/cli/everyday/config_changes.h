@@ -1,5 +1,6 @@
-// Restarts pods for changed ConfigMaps and Secrets. Such changes do not change the application's
-// generation, so its `Ready` condition says nothing about them.
+// Restarts the pods that read a ConfigMap or Secret which the user has just changed. Waiting for
+// the application's `Ready` condition is not enough, as such a change leaves its generation as it
+// is.
 //
 //   cli::ConfigChanges config(client, key, documents);   // before the documents are applied
 //   ... apply ...
@@ -22,7 +23,6 @@ namespace cli {
 // The resourceVersion of each object, by "ConfigMap/NAME" and "Secret/NAME".
 using ConfigVersions = std::map<std::string, std::string>;
 
-// Returns the resource type for "ConfigMap" or "Secret", and null for any other kind.
 const kube::ResourceType* configTypeOf(const std::string& kind);
 
 // Lists the Deployments of the web pods, the canary and the workers.
@@ -31,8 +31,8 @@ kube::ApiResult<std::vector<base::Json>> programDeployments(kube::Client& client
 
 std::string selectorOfPods(const base::Json& deployment);
 
-// Returns a merge patch that restarts the Deployment. The patch also records `versions`, so that
-// the operator does not restart the pods a second time.
+// Returns a merge patch that restarts the Deployment. The patch also records the ConfigMap and
+// Secret `versions`, so that the operator does not restart the pods a second time.
 base::Json restartWithVersions(const base::Json& deployment, const ConfigVersions& versions);
 
 class ConfigChanges {
@@ -44,14 +44,13 @@ class ConfigChanges {
     // within seconds, without needing the user's permissions. Returns false after a timeout.
     bool awaitsOperator(const base::Json& app);
 
-    // Restarts the pods that still have an old version of the documents, or warns if the spec
-    // forbids that. Returns the Deployments to wait for.
+    // Restarts the pods that still have an old version of the applied ConfigMaps and Secrets, or
+    // warns if the spec forbids that. Returns the Deployments to wait for.
     base::Result<std::vector<std::string>> restartReaders(const base::Json& app);
 
     bool hasDocuments() const { return !before_.empty(); }
 
-    // Returns the documents' objects whose content was replaced, as "Secret/NAME" or
-    // "ConfigMap/NAME".
+    // Returns the Secrets and ConfigMaps that the apply changed, as "KIND/NAME".
     std::vector<std::string> replaced() const;
 
   private:
@@ -63,10 +62,10 @@ class ConfigChanges {
 
     kube::Client& client_;
     kube::ObjectKey app_;
-    // The documents' versions before they were applied. A version is empty if the object did not
-    // exist.
+    // The resourceVersion that each ConfigMap and Secret among the constructor's `documents` had
+    // before the user applied them. A version is empty if the object did not exist.
     ConfigVersions before_;
-    // the Deployments' pod templates before the apply
+    // The Deployments' pod templates before the apply.
     std::map<std::string, base::Json> templates_;
     std::set<std::string> earlierPods_;  // the UIDs of the pods before the apply
     std::set<std::string> warnedOf_;     // the Deployments already warned about; "" stands for all

@@ -49,9 +49,8 @@ bool keepsChangedConfig(const DeployedApp& deployed) {
     return !deployed.config.replaced().empty();
 }
 
-// Deletes a failed migration's Jobs so that they run again, and returns their UIDs. The fix may
-// have been in a Secret or the data, which the operator does not see, so each deploy is a new
-// attempt.
+// Deletes a failed migration's Jobs so that they run again, and returns their UIDs. Every deploy
+// retries, because the user may have fixed a Secret or the data, which the operator cannot detect.
 std::vector<std::string> repeatFailedMigration(const NamedApp& app, const api::AppStatus& before) {
     const auto spec = api::parseScalableApp(app.json, api::UnknownFields::Ignore);
     if (!spec || !spec->migration || spec->management == api::Management::Observe ||
@@ -66,7 +65,8 @@ std::vector<std::string> repeatFailedMigration(const NamedApp& app, const api::A
                          .labelSelector = std::string(api::kAppLabel) + "=" + app.key.name + "," +
                                           api::kTierLabel + "=migration"},
                         {});
-    // The names of a release's migration Jobs end with the same hash for all shards.
+    // Each shard has its own migration Job. The hash at the end of their names identifies the
+    // release.
     const auto name = plan::migrationName(*spec);
     const auto release = name.substr(name.rfind('-'));
     const auto warn = [](const kube::ApiError& error) {
@@ -92,7 +92,8 @@ std::vector<std::string> repeatFailedMigration(const NamedApp& app, const api::A
     return deleted;
 }
 
-// Warns if the database, or an application outside the file, reads a Secret that the file changed.
+// Warns if the deployed file changed a Secret that is also read by the database, or by an
+// application that is not in the file.
 void warnOfOtherReaders(const NamedApp& app, const ConfigChanges& config,
                         const std::vector<Manifest>& inFile) {
     for (const auto& object : config.replaced()) {
@@ -179,8 +180,8 @@ int applyAndFollow(const Globals& globals, const Session& session, const Manifes
     return outcome;
 }
 
-// Sets each ScalableApp's namespace. ConfigMaps and Secrets default to that of the first
-// ScalableApp.
+// Sets the namespace of each ScalableApp. ConfigMaps and Secrets without a namespace get the first
+// ScalableApp's.
 base::Status settleNamespaces(const Globals& globals, const Session& session,
                               Manifests& manifests) {
     const auto differs = [&](const Json& document) {
@@ -243,7 +244,8 @@ int deployFile(const Globals& globals, const DeployFlags& flags) {
     return code == kOk ? applyAndFollow(globals, *session, manifests, flags.timeoutSeconds) : code;
 }
 
-// Follows a rollout that another tool applies. That tool may also have changed a watched ConfigMap.
+// Waits for the rollout of an image that another tool deploys, including any restarts for
+// ConfigMaps that the tool changed.
 int followImage(const Globals& globals, const DeployFlags& flags) {
     return withApp(globals, flags.name, [&](const NamedApp& app) {
         ConfigChanges config(app.client, app.key, {});

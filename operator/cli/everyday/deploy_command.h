@@ -9,7 +9,7 @@
 namespace cli {
 
 struct DeployFlags {
-    std::string name;  // the application to follow if another tool applies the manifest
+    std::string name;  // the application to watch, if another tool applies its manifest
     std::string file;
     std::string image;
     int timeoutSeconds = kDefaultRolloutSeconds;

@@ -41,8 +41,8 @@ std::map<std::string, std::string> storedValuesOf(const Json& object) {
     return out;
 }
 
-// Describes in `change` which keys applying the document sets, removes or keeps. kubectl removes
-// only keys that it has applied before, and none that came from `stringData`.
+// Describes in `change` which keys `kubectl apply` of the document would set, remove or keep.
+// kubectl removes a key only if an earlier apply set it, and never if it was set by `stringData`.
 void compareKeys(const Json& document, const Json& live, Change& change) {
     const auto wanted = storedValuesOf(document);
     auto present = storedValuesOf(live);
@@ -149,8 +149,8 @@ std::string withoutQuotedDocuments(const std::string& output, const std::vector<
     std::string out;
     std::istringstream lines(output);
     for (std::string line; std::getline(lines, line);) {
-        // kubectl quotes a document as JSON or as a Go map. It is masked from first to last
-        // bracket.
+        // kubectl's errors quote a document as JSON or as a Go map. The document may have secrets,
+        // so everything from the first bracket to the last is masked.
         const auto begin = std::min({line.find("{\""), line.find("{\\\""), line.find("map[")});
         const auto end = line.find_last_of("}]");
         if (begin != std::string::npos) {

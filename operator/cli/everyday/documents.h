@@ -1,4 +1,4 @@
-// Previews and applies the documents of a file that `deploy` was given.
+// Previews and applies the YAML documents in the file that is passed to the `deploy` command.
 #pragma once
 
 #include <string>
@@ -20,8 +20,7 @@ std::vector<Change> changesOfDocuments(kube::Client& client, const std::string& 
 // whose last-applied annotation removes the fields that a manifest has dropped.
 int applyDocuments(const Kubectl& kubectl, std::vector<base::Json> documents);
 
-// Masks the documents in kubectl's output. Its errors quote the whole patch or object, with
-// secrets.
+// Masks the documents in kubectl's output, whose errors can quote a whole object with its secrets.
 std::string withoutQuotedDocuments(const std::string& output,
                                    const std::vector<base::Json>& documents);
 

@@ -1,5 +1,4 @@
-// `kubectl scalableapp env`: lists a process's variables with their sources, and hides secret
-// values.
+// `kubectl scalableapp env`: lists a process's variables and their sources, with secrets hidden.
 #pragma once
 
 #include <functional>

@@ -38,7 +38,7 @@ base::Result<EnvValue> parsersDisagree(const std::string& about, const std::stri
     return base::fail("has " + about + ", which .env parsers read differently: " + remedy);
 }
 
-// The take functions remove what they have read from the start of `rest`.
+// Each take...() function in this file removes what it has read from the start of `rest`.
 std::string_view takeEnvLine(std::string_view& rest) {
     const auto line = rest.substr(0, rest.find('\n'));
     rest.remove_prefix(std::min(line.size() + 1, rest.size()));
@@ -70,8 +70,8 @@ base::Result<EnvValue> takeQuotedValue(std::string_view& rest) {
     if (end == std::string_view::npos) {
         return base::fail("has a quote that is never closed");
     }
-    // Parsers disagree on these escapes. Only python-dotenv decodes all, and Node's --env-file does
-    // not even decode \r.
+    // The characters that are refused after a backslash, because .env parsers disagree on them.
+    // Only python-dotenv decodes all these escapes. Node's --env-file does not even decode \r.
     const std::string_view disputed = quote == '"' ? "\\'\"abfrtv" : "\\'";
     EnvValue out{.text = {}, .wasQuoted = true};
     for (size_t i = 1; i < end; ++i) {
@@ -102,7 +102,7 @@ base::Result<EnvValue> takeEnvValue(std::string_view& rest) {
     if (!out) {
         return out;
     }
-    // python-dotenv expands ${...} even between single quotes.
+    // ${...} is always refused, because python-dotenv expands it even between single quotes.
     if (out->text.find('}', out->text.find("${")) != std::string::npos) {
         return parsersDisagree("${...}", std::string("write the value out, or ") + kSetItAlone);
     }

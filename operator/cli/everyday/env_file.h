@@ -1,4 +1,4 @@
-// Reads a .env file as python-dotenv and Node's dotenv do. A line that they read differently is
+// Reads a .env file as python-dotenv and Node's dotenv do. A line on which those two disagree is
 // refused, because a guess could silently store a wrong value. No error quotes the input.
 #pragma once
 
@@ -21,8 +21,7 @@ using EnvValues = std::map<std::string, EnvValue>;
 // Whether Kubernetes accepts the text as a key of a Secret.
 bool isSecretKey(std::string_view text);
 
-// Parses a file without a byte-order mark. An error gives the line number, the cause and the
-// remedy.
+// Parses `text`, which must have no byte-order mark. An error gives the line, cause and remedy.
 base::Result<EnvValues> parseEnvFile(const std::string& text);
 
 }  // namespace cli

@@ -43,8 +43,8 @@ std::vector<std::string> addedFieldsOfPrograms(const Json& live, const api::Scal
     return out;
 }
 
-// Returns the live settings that the file lacks. kubectl removes only fields that it applied
-// before.
+// Returns the settings of the live resource that the file lacks. They survive an apply, because
+// kubectl removes only the fields that it applied before.
 std::set<std::string> settingsNotInFile(const Json& live, const Manifest& inFile) {
     const auto parsed = api::parseScalableApp(live, api::UnknownFields::Ignore);
     if (!parsed) {
@@ -62,7 +62,8 @@ std::set<std::string> settingsNotInFile(const Json& live, const Manifest& inFile
     return out;
 }
 
-// Returns the variables that only other field managers own. The operator keeps such variables.
+// Returns the environment variables that someone other than the operator added to the Deployment.
+// The operator does not remove them.
 std::set<std::string> foreignVariablesOf(const Json& deployment) {
     std::set<std::string> out;
     std::set<std::string> own;

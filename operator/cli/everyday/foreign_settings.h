@@ -6,7 +6,8 @@
 
 namespace cli {
 
-// Prints at most one warning for the spec, and one for each Deployment.
+// Warns of fields that the live spec has but the file lacks, and of environment variables that were
+// added directly to a Deployment.
 void warnOfForeignSettings(const NamedApp& app, const Manifest& inFile);
 
 }  // namespace cli

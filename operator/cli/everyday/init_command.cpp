@@ -28,7 +28,7 @@ std::string templateWith(const std::set<std::string>& parts) {
 }
 
 // Derives two cron schedules from a hash of the name: a daily backup between 00:00 and 03:59, and a
-// weekly restore rehearsal two hours later.
+// weekly test restore (rehearsal) two hours later.
 std::pair<std::string, std::string> spreadSchedules(const std::string& name) {
     constexpr int kHex = 16;
     const auto hash = std::stoull(plan::intentHash(base::Json(name)), nullptr, kHex);

@@ -1,4 +1,4 @@
-// The pod templates of the application's own programs.
+// The pod templates that run the user's code: web pods, the migration, workers and jobs.
 #pragma once
 
 #include <map>

@@ -24,8 +24,8 @@ namespace {
 using base::Json;
 using base::textAt;
 
-// Reduces `pods` to those of the Deployment's newest revision. The pods of a failed release stay
-// until the Deployment controller has created new ones.
+// Reduces `pods` to those of the Deployment's newest revision. Empties `pods` if that revision has
+// no pods yet, so that the pods of an earlier, failed release are not mistaken for new ones.
 void keepNewestRevision(const Json& deployment, std::vector<Json>& pods) {
     if (pods.empty() || plan::countAt(&deployment, "/status/updatedReplicas") == 0 ||
         plan::countAt(&deployment, "/status/observedGeneration") <
@@ -39,8 +39,8 @@ void keepNewestRevision(const Json& deployment, std::vector<Json>& pods) {
     std::erase_if(pods, [&](const Json& pod) { return api::controllerOf(pod).name != owner; });
 }
 
-// Makes the requests of each poll. It also prints the migration's log, and restarts the pods with
-// outdated config.
+// Makes the API requests for each poll of a rollout. It also prints the migration's log, and
+// restarts the pods that have an outdated ConfigMap or Secret.
 class RolloutPoller {
   public:
     RolloutPoller(const NamedApp& app, const RolloutGoal& goal) : app_(app), goal_(goal) {}
@@ -60,8 +60,9 @@ class RolloutPoller {
         }
         if (state.awaitsConfig && !progress.isHeld) {
             out.awaitsOperator = goal_.config->awaitsOperator(out.app->json);
-            // After a hold ends, the Deployments get the release one reconcile later than the
-            // status shows.
+            // Restart the pods with outdated config, but wait one poll if the release was held back
+            // until now, for example by its migration. The operator updates the Deployments only
+            // one reconcile after the status shows that the hold has ended.
             if (!out.awaitsOperator && !state.wasHeld) {
                 out.restart = restartReaders(out.app->json);
             }
@@ -124,7 +125,8 @@ class RolloutPoller {
         }
     }
 
-    // An unreadable Deployment counts as unfinished, and has only a name.
+    // Puts the first Deployment that is still rolling out, and its pods, in `out`. A Deployment
+    // that cannot be read counts as unfinished, and is represented by its name and the error.
     void readUnfinishedDeployment(RolloutPoll& out) const {
         for (const auto& name : deployments_) {
             const auto found = read(*reconcile::childType("apps/v1", "Deployment"), name, out);
@@ -147,7 +149,7 @@ class RolloutPoller {
         }
     }
 
-    // Prints new log lines of a migration that this command saw running, or that ended after it
+    // Prints the migration's new log lines, unless the migration had ended before this command
     // began.
     void printMigrationLog(const api::AppStatus& status) {
         const auto& job = status.migration->job;
@@ -156,8 +158,8 @@ class RolloutPoller {
         }
         const bool runs = !isTrue(status, "Migrated");
         if (runs || migrationRan_ || (job != job_ && hasEndedSinceStart(job))) {
-            // The pods of a failed attempt are excluded. They have the same Job name and remain
-            // briefly.
+            // To retry a failed migration, `deploy` deletes its Job, and the new Job gets the same
+            // name. Exclude the deleted Jobs' pods, which remain briefly.
             auto selector = "batch.kubernetes.io/job-name=" + job;
             for (const auto& uid : goal_.deletedJobs) {
                 selector += ",batch.kubernetes.io/controller-uid!=" + uid;
@@ -168,7 +170,8 @@ class RolloutPoller {
         job_ = job;
     }
 
-    // Whether the Job completed after this command began. A rollback finds an old, completed Job.
+    // Whether the migration's Job completed after this command began. After a rollback, the Job can
+    // be one that completed long ago.
     bool hasEndedSinceStart(const std::string& name) const {
         const auto job = listOrGet(app_.client, *reconcile::childType("batch/v1", "Job"),
                                    {app_.key.namespace_, name});
@@ -233,7 +236,8 @@ int followEdit(const Globals& globals, const NamedApp& app, const Json& written,
     if (globals.output != "text") {
         std::cout.rdbuf(std::cerr.rdbuf());
     }
-    // When a held release proceeds, the operator also restarts pods for ConfigMaps that changed.
+    // ConfigMaps may have changed while a release was held back, for example by its migration. With
+    // `config`, followRollout() restarts the pods that use them, and waits for that restart.
     ConfigChanges config(app.client, app.key, {});
     const int code = followRollout(app, {.image = textAt(written, "/spec/web/image"),
                                          .timeoutSeconds = timeoutSeconds,

@@ -1,4 +1,4 @@
-// Waits until every process runs with a change, or until the rollout fails.
+// Waits until a change has reached all of the application's pods, or until the rollout fails.
 #pragma once
 
 #include "cli/common/lookup.h"

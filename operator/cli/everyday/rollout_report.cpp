@@ -64,7 +64,7 @@ std::vector<std::string> gapsInStatus(const kube::ObjectKey& app, const api::App
     return out;
 }
 
-// Reports pods that still use the old image and secrets. A worker can take long to finish its work.
+// Reports pods that still use the old image and secrets, such as a worker that is slow to stop.
 void reportEarlierPods(const NamedApp& app, const std::vector<Json>& pods) {
     const auto stopping = std::ranges::count_if(pods, [](const Json& pod) {
         return api::isDeleting(pod) && api::mainContainerStatus(pod).running;
@@ -94,15 +94,14 @@ std::string addressOfSite(const api::AppStatus& status) {
     return out;
 }
 
-// Reads a crashed container's log, trying the current and the previous container in turn. The
-// kubelet may replace the container before the status shows it, and the new one may have no log
-// yet.
+// Reads a crashed container's log. The kubelet may have restarted the container before the status
+// shows it, so this tries the current and the previous container in turn until one has a log.
 kube::ApiResult<std::string> logOfEndedContainer(kube::Client& client, const kube::ObjectKey& pod,
                                                  const std::string& container, bool isCurrent) {
     constexpr int kMostAttempts = 10;
     for (int attempt = 1;; ++attempt, isCurrent = !isCurrent) {
-        // This requests one more line than is shown, because the excerpt drops a long log's first
-        // line.
+        // 21 lines are read to show 20, because the excerpt (log_excerpt.cpp) drops the first line
+        // of a long log.
         auto log = client.getRaw(podType().path(pod) + "/log?tailLines=21&container=" + container +
                                      (isCurrent ? "" : "&previous=true"),
                                  {});
@@ -181,7 +180,7 @@ void reportRollout(const NamedApp& app, const ParsedApp& before, const ParsedApp
         std::cerr << "warning: " << gap << '\n';
     }
     const auto pods = podsOf(app.client, app.key, selectorOfTiers(programTiers())).value_or({});
-    // The Secrets are checked because another tool may have changed them.
+    // Warns if the pods started with an older Secret, which another tool may have changed.
     const auto secrets = checkSecrets(app.client, app.key.namespace_, pods);
     for (const auto& secret : secrets.changed) {
         std::cerr << "warning: " << changedSecretWarning(secret, app.key) << '\n';

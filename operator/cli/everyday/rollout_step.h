@@ -1,5 +1,5 @@
-// Decides after each poll whether a rollout has succeeded, has failed or goes on. These functions
-// are pure. rollout.cpp makes the requests and prints the output.
+// Decides whether a rollout has succeeded, has failed or goes on, after each poll (one reading of
+// the cluster). These functions are pure. rollout.cpp makes the requests and prints the output.
 #pragma once
 
 #include <chrono>
@@ -23,47 +23,50 @@ struct ParsedApp {
     api::AppStatus status = api::statusIn<api::AppStatus>(json);
 };
 
-// Whether the cause is in a data tier that still serves, and that this change does not affect or
-// wait for.
+// Whether the problem `cause` lies in a server tier, such as Redis, that still serves and that the
+// change from `before` to `now` does not affect.
 bool isInUnaffectedServer(const ParsedApp& before, const ParsedApp& now,
                           const api::CauseStatus& cause);
 
 struct RolloutGoal {
-    // The image that the spec has or is about to get. If empty, the command only restarts
-    // `deployments`, and a held release or an earlier failure of other pods is only a warning.
+    // The image to roll out. If empty, the command only restarts `deployments`, and merely warns
+    // about a held-back release or about other pods that had already failed.
     std::string image = {};
-    // Further Deployments to wait for. A restart does not change the application's generation.
+    // Further Deployments to wait for. They are watched directly, because a restart does not change
+    // the ScalableApp's generation.
     std::vector<std::string> deployments = {};
     int timeoutSeconds = kDefaultRolloutSeconds;
     ParsedApp before;  // the resource before the command changed anything
     // The resource as the command wrote it. The command fails if another release takes its place.
     std::optional<base::Json> written = {};
-    // Config changes to roll out once the operator has applied the release. It must outlive the
-    // call.
+    // Restarts pods for changed ConfigMaps and Secrets. It must outlive followRollout().
     ConfigChanges* config = nullptr;
-    std::vector<std::string> deletedJobs = {};  // the UIDs of failed migration Jobs that run again
-    std::string changed = "the spec is changed";  // what is already done, for the error after a 403
+    std::vector<std::string> deletedJobs = {};  // UIDs of the migration Jobs deleted for a retry
+    // What the command has already done. An error about a missing permission begins with this text.
+    std::string changed = "the spec is changed";
     std::string adviceAfterFailure = {};
 };
 
-// The report of the rollout if it fails now.
+// The details to print if the rollout fails at this point.
 struct RolloutFailure {
     std::string prefix = {};
-    std::string message = {};  // the cause with its fix
+    std::string message = {};  // the problem and how to fix it
     api::CauseStatus cause = {};
-    bool isEarlier = false;  // the failure predates the command, with no attempt since
+    bool isEarlier = false;  // the failure predates the command and was not retried yet
     bool wasShown = false;   // `message` was already printed as the last progress line
 };
 
-// The memory between two polls.
+// The state that is carried from one poll to the next.
 struct RolloutState {
     bool awaitsConfig = false;  // pods with outdated config have yet to be restarted
-    // The config is checked once more, because only the rollout's end shows which old pods stay.
+    // Whether to look for pods with outdated config once more after the rollout. Only then is it
+    // known which old pods the rollout has not replaced.
     bool checksConfigAgain = false;
     bool hadImage = false;
     bool wasHeld = false;
     int failedPolls = 0;
-    std::map<std::string, int64_t> restarts = {};  // each pod's count when it became the cause
+    // Each pod's restart count at the time when it was first blamed for a failure.
+    std::map<std::string, int64_t> restarts = {};
     std::optional<std::chrono::seconds> shardCheckEnds = {};
     std::string shown = {};  // the last progress line
     RolloutFailure failure = {};
@@ -72,33 +75,33 @@ struct RolloutState {
 // What the status alone says about the rollout. The stage determines what else a poll reads.
 struct RolloutProgress {
     enum class Stage {
-        Overtaken,       // the application is being deleted, or has a later release
-        AwaitsImage,     // the spec has another image
+        Overtaken,       // the application is being deleted, or a later release replaced this one
+        AwaitsImage,     // the spec does not have the goal's image yet
         AwaitsOperator,  // the status is that of an earlier generation
-        AwaitsCause,     // `cause` delays the release
-        Deployments,     // the restarted Deployments decide
-        AllDeployments,  // an unrelated server has failed, so all programs' Deployments decide
+        AwaitsCause,     // the problem in the field `cause` delays the release
+        Deployments,     // the result depends on the restarted Deployments
+        AllDeployments,  // an unrelated server affects `Ready`, so wait for all Deployments instead
     };
     Stage stage = Stage::Deployments;
     std::string message = {};
     api::CauseStatus cause = {};
     bool hasFailed = false;
     bool isHeld = false;
-    bool isNewAttempt = false;  // the status shows no failure from before the command
+    bool isNewAttempt = false;  // the status shows no problem from before the command
 
     bool isApplied() const { return stage >= Stage::AwaitsCause; }
 };
 RolloutProgress progressOf(const RolloutGoal& goal, const ParsedApp& app, bool hadImage);
 
-// The results of one poll.
 struct RolloutPoll {
     kube::ApiResult<ParsedApp> app;
     bool awaitsOperator = false;  // the operator has yet to restart pods for changed config
-    std::optional<base::Status> restart = {};  // set if this poll restarted pods for their config
+    std::optional<base::Status> restart = {};  // the result, if this poll restarted pods
     bool watchesDeployments = false;
     std::optional<base::Json> unfinished = {};  // the first Deployment that is still rolling out
-    std::vector<base::Json> pods = {};          // the pods of `unfinished`, or the pod of the cause
-    std::optional<kube::ApiError> forbidden = {};  // a 403 for a Deployment or the pod of the cause
+    std::vector<base::Json> pods = {};  // the pods of `unfinished`, or the pod in `cause.pod`
+    // A 403 error from reading a Deployment or the pod that the status names as failing.
+    std::optional<kube::ApiError> forbidden = {};
 };
 
 struct RolloutTime {

@@ -48,7 +48,8 @@ std::map<std::string, KeyReaders> readersAfter(const NamedApp& app, const Secret
     return out;
 }
 
-// Whether the input looks like a value whose key was forgotten. Base64 text parses as "KEY=".
+// Whether the input seems to be a bare value instead of KEY=VALUE. A base64 value such as
+// "YWJjZA==" parses as a key whose value is empty or "=".
 bool isValueWithoutKey(const EnvValues& values, const SecretTarget& target) {
     const auto& [key, value] = *values.begin();
     return values.size() == 1 && !value.wasQuoted &&
@@ -284,7 +285,8 @@ bool couldNameAnObject(const std::string& text) {
 // Like withApp(), but with --secret the application need not exist. Its `json` is then null.
 int withAppOrSecret(const Globals& globals, const SecretFlags& flags,
                     const std::function<int(const NamedApp&)>& use) {
-    // A secret value typed in place of a name would reach the API server's log as part of a URL.
+    // Refuse invalid names before any request. The user may have typed a secret value in place of a
+    // name, and that value would reach the API server's log as part of a URL.
     if (!couldNameAnObject(flags.name) || !couldNameAnObject(flags.secret)) {
         return complain(std::string(couldNameAnObject(flags.name)
                                         ? "--secret takes the name of a Secret; "

@@ -41,8 +41,7 @@ void addUseInVolume(const Json& volume, const std::string& secret, const std::st
     }
 }
 
-// Whether `env` redefines the variable using its old value, as in {name: PATH, value:
-// "$(PATH):/app"}.
+// Whether `env` redefines the variable using its old value, as in PATH="$(PATH):/app".
 bool extendsVariable(const Json& container, const std::string& name) {
     return std::ranges::any_of(base::arrayAt(container, "/env"), [&](const Json& variable) {
         return base::viewAt(variable, "/name") == name &&

@@ -1,4 +1,4 @@
-// Finds the processes that read a key of a Secret.
+// Finds which of an application's processes, such as web or a worker, read a key of a Secret.
 #pragma once
 
 #include <map>
@@ -14,13 +14,13 @@ struct KeyReaders {
     bool any = false;
     // Processes whose pods do not start without the key.
     std::vector<std::string> requiredBy;
-    // The processes that import the whole Secret but get this variable from another source, by
-    // source.
+    // The processes that import the whole Secret, but in which another source overrides this
+    // variable. The map's key is that source.
     std::map<std::string, std::vector<std::string>> otherSources;
 };
 
-// Returns the readers of `key`. `processes` maps process names to pod templates. `read` has to
-// return the Secret as it is after the change.
+// Returns the processes that read `key` of the Secret `secret`. `processes` maps process names to
+// pod templates. `read` must return that Secret's data as it will be after the caller's change.
 KeyReaders readersOfKey(const std::map<std::string, base::Json>& processes,
                         const std::string& secret, const std::string& key, const ReadData& read);
 

@@ -40,7 +40,7 @@ bool holdsPassphrase(const Json& app, const std::string& secret) {
             base::viewAt(app, "/spec/database/restore/from/encryptionSecretName") == secret);
 }
 
-// Whether a field below `pointer` refers to the Secret, for a process or for a server.
+// Whether any field below the JSON pointer `pointer` refers to the Secret.
 bool refersToSecret(const Json& app, const char* pointer, const std::string& secret) {
     const auto* part = base::at(app, pointer);
     if (part == nullptr) {
@@ -73,8 +73,9 @@ base::Result<std::string> chooseSecret(const NamedApp& app, const std::vector<st
     if (named.empty() && own.size() == 1) {
         return own.front();
     }
-    // A Secret may be made before the manifest names it. A name that resembles one in use is more
-    // likely a typing error, which would leave the old values in force.
+    // A Secret that the spec does not mention is accepted, because the user may add it to the spec
+    // later. But a name that resembles one in use is refused as a typo, which would leave the real
+    // Secret unchanged.
     const bool isNew = !named.empty() && !refersToSecret(app.json, "/spec", named);
     if (std::ranges::contains(own, named) || (isNew && !resemblesOneOf(own, named, app.key.name)) ||
         (!named.empty() && refersToSecret(app.json, "/spec/database", named))) {
@@ -112,7 +113,8 @@ base::Result<SecretTarget> secretOfApplication(const NamedApp& app, const std::s
         auto earlier = processTemplates(*serving);
         earlier.erase("migration");
         for (auto& [name, pod] : earlier) {
-            // A Secret that only an earlier release reads is a candidate only if the user names it.
+            // A Secret that only the still serving release reads is chosen only if the user names
+            // it.
             if (plan::secretsOf(pod).contains(named)) {
                 own.insert(named);
             }
@@ -141,8 +143,8 @@ base::Result<SecretTarget> secretOfApplication(const NamedApp& app, const std::s
     return out;
 }
 
-// Checks whether other applications use the Secret. A mistyped application name must not change
-// another application's Secret, because those pods would not restart.
+// Records which other applications use the Secret. Fails if another one uses it and `app` does not:
+// the user may have named the wrong application, so the Secret's real users would not be restarted.
 base::Status checkOtherApplications(const NamedApp& app, SecretTarget& target) {
     const auto& secret = target.key.name;
     const auto all =
@@ -198,7 +200,7 @@ base::Result<SecretTarget> findSecretTarget(const NamedApp& app, const std::stri
     if (const auto found = app.client.get(secretType(), out->key, {})) {
         const auto secret = (*found)->json();
         if (!labelOf(secret, api::kTierLabel).empty()) {
-            // another application's Secret
+            // The tier label shows that the operator generated this Secret for another application.
             return base::fail(generatedSecretRefusal(out->key.name));
         }
         out->data = secret.value("data", Json::object());

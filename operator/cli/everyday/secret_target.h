@@ -1,5 +1,4 @@
-// Chooses the Secret that `secret set` or `secret unset` changes, and checks that it may be
-// changed.
+// Chooses the Secret for `secret set` or `secret unset`, and checks that it may be changed.
 #pragma once
 
 #include <map>
@@ -12,7 +11,7 @@
 
 namespace cli {
 
-// A workload that may read the Secret and is not restarted.
+// A workload that may read the Secret, but that `secret set` and `secret unset` do not restart.
 struct OtherReader {
     std::string application;  // empty for the application's own database
     std::string warning;
@@ -21,15 +20,16 @@ struct OtherReader {
 struct SecretTarget {
     kube::ObjectKey key;
     std::optional<base::Json> data;  // empty if the Secret does not exist yet
-    // The pod templates that read the Secret, by process name. While the spec's release is held,
-    // they include those of the serving release.
+    // The pod templates that read the Secret, by process name. While a new release is held back,
+    // they include the templates of the release that still serves.
     std::map<std::string, base::Json> readers;
     std::vector<OtherReader> otherReaders;
     std::string writer = {};  // the controller or tool that writes the Secret, if any
 };
 
-// Finds the Secret. `named` is the value of --secret, and `app.json` is null if the application
-// does not exist yet. An error says why the Secret may not be changed, or lists the candidates.
+// Finds the Secret to change. `named` is the value of --secret. `app.json` is null if the
+// application does not exist yet. An error says why the Secret may not be changed, or lists the
+// Secrets that --secret may name.
 base::Result<SecretTarget> findSecretTarget(const NamedApp& app, const std::string& named);
 
 }  // namespace cli

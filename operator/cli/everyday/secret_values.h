@@ -1,4 +1,4 @@
-// Reads the input of `secret set`. No error message quotes the input.
+// Reads the input of `secret set`. Error messages never quote the input, because it is secret.
 #pragma once
 
 #include <string>

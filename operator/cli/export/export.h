@@ -2,9 +2,9 @@
 // The user reviews the text and applies it with the provider's tool. Nothing is sent anywhere.
 //
 // - The first matching path applies, as on the operator's edges, whatever order the provider uses.
-// - Only responses fetched without credentials are cached. CloudFront and Fastly withhold other
-//   headers from the origin, and Cloudflare caches no response to a request that had any. Google
-//   Cloud can do neither, so it caches only what the origin declares shared.
+// - Only responses fetched without credentials are cached, and any unknown request header may hold
+//   credentials. CloudFront and Fastly remove such headers, and Cloudflare does not cache such
+//   requests. Google Cloud can do neither, so it caches only what the origin declares shared.
 // - A path bypasses the cache if the provider cannot build its cache key.
 // - A setting that the provider cannot express is reported in a note, never dropped silently.
 #pragma once
@@ -38,8 +38,8 @@ struct Export {
 
 Export exportCdn(const api::ScalableApp& given, const api::CdnProvider& provider,
                  const ExportNames& names);
-// Returns the provider's second document, which sets how long responses are cached. Returns nothing
-// if the provider needs only one document.
+// Returns a second configuration with the rules for how long responses are cached. Only Cloudflare
+// needs one. For other providers this returns nothing, because exportCdn() includes those rules.
 std::optional<Export> exportAnswers(const api::ScalableApp& app, const api::CdnProvider& provider,
                                     const ExportNames& names);
 
@@ -59,15 +59,15 @@ std::vector<std::string> applying(std::initializer_list<std::pair<bool, const ch
 // Whether `test` holds for any path whose responses are cached.
 bool anyKept(const api::Cdn& cdn, const std::function<bool(const api::CdnPath&)>& test);
 bool anyKeyHas(const api::Cdn& cdn, const std::string& header);
-// Returns the cache key's headers except `others`, which the provider treats specially. Ignores
-// case.
+// Returns the cache key's headers except `others`, which are compared case-insensitively.
 base::Json headersBut(const api::CacheKey& key, std::initializer_list<const char*> others);
 // Returns, in lower case, the request headers that still allow a response to be cached: those that
 // the operator's edges allow, those of the cache key, and `ofProvider`.
 std::set<std::string> sharedRequestHeaders(const api::CacheKey& key,
                                            std::initializer_list<const char*> ofProvider);
-// Whether a provider that cannot vary its cache by cookie may cache this path. Only Fastly can:
-// Cloudflare and Google Cloud need cookie names, and CloudFront would share Set-Cookie headers.
+// Whether this path is cached and its cache key does not include the Cookie header. Only Fastly can
+// have that header in the key: Cloudflare and Google Cloud need the cookies' names, and CloudFront
+// would share Set-Cookie headers between users.
 bool keptForAll(const api::CdnPath& path);
 bool hasBypassCookies(const api::CdnPath& path);
 // Whether a provider that cannot bypass its cache by cookie may cache this path.

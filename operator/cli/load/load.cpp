@@ -36,12 +36,11 @@ std::optional<double> firstOfBoth(std::optional<double> first, std::optional<dou
     return first && second ? shareOf(first, *first + *second) : std::nullopt;
 }
 
-// A pod that uses fewer CPUs than this, or than its request, is not the reason that its node is
-// full.
+// A pod without a CPU limit is busy if it uses both its whole CPU request and this many cores.
 constexpr double kLeastBusyCpus = 0.5;
 
-// Returns how close a pod is to running out of CPU, where 1 is the maximum. Without a limit, a pod
-// lacks CPU only if both the pod and its node are busy.
+// Returns how close a pod is to running out of CPU, where 1 is the maximum. A pod without a CPU
+// limit lacks CPU only if both the pod and its node are busy.
 std::optional<double> cpuShareOf(const PodLoad& pod, std::optional<double> ofNode) {
     if (pod.cpuLimit) {
         return shareOf(pod.cpu, pod.cpuLimit);
@@ -84,8 +83,8 @@ std::optional<double> proxyCpuShareOf(const std::string& tier, const base::Json&
     return std::nullopt;
 }
 
-// Returns how many transactions PostgreSQL counts for each of the application's. In `Transaction`
-// mode, the pooler follows each transaction with a reset, which counts too.
+// Returns how many transactions PostgreSQL counts for one transaction of the application. In
+// `Transaction` mode that is two, because the pooler resets the session after each.
 int countsPerTransaction(const api::PoolerStatus& pooler) {
     return pooler.bound == true && pooler.mode == api::PoolMode::Transaction ? 2 : 1;
 }
@@ -214,7 +213,7 @@ std::optional<double> hitRate(const Pods& pods) {
 std::optional<double> readShare(const PodLoad& primary,
                                 std::optional<double> transactionsPerSecond) {
     const auto writes = shareOf(perSecond({&primary}, kWrites), transactionsPerSecond);
-    // A savepoint that writes gets a transaction ID too, so the counted writes can exceed 100 %.
+    // Writes are counted by transaction IDs. Savepoints use IDs too, so `writes` can exceed 1.
     return writes ? std::optional(std::max(0.0, 1 - *writes)) : std::nullopt;
 }
 

@@ -17,7 +17,7 @@ namespace cli::load {
 struct PodLoad {
     std::string name;
     std::string tier;
-    std::string set = {};   // the replicated set, such as "sessions" or a shard cluster
+    std::string set = {};   // the server group in the tier: a Redis instance or database cluster
     std::string role = {};  // the role label; for a worker, the worker's name
     bool ready = false;
     bool primary = false;
@@ -67,16 +67,17 @@ std::optional<double> quantityAt(const base::Json& object, const std::string& po
 const PodLoad* primaryOf(const Pods& pods);
 Pods standbysOf(const Pods& pods);
 
-// These functions return the sum over the pods that report the value.
+// These take each pod's rate, last value or mean of the counter `name`, and return the sum.
 std::optional<double> perSecond(const Pods& pods, const std::string& name);
 std::optional<double> lastValue(const Pods& pods, const std::string& name);
 std::optional<double> meanValue(const Pods& pods, const std::string& name);
-// Returns the mean over the ready pods that have the figure.
+// Returns the mean of `figure` over the ready pods for which it was measured.
 std::optional<double> average(const Pods& pods, std::optional<double> PodLoad::*figure);
 
-// Returns the transactions per second of database members, without those that the pooler adds.
+// Returns the application's transactions per second on these database pods. It leaves out the
+// transactions with which the pooler resets its sessions.
 std::optional<double> transactionRate(const api::AppStatus& status, const Pods& members);
-// Removes the pooler's added transactions from the rates in `status.sharding.shards`.
+// Removes the pooler's session resets from the transaction rates in `status.sharding.shards`.
 void correctShardRates(api::AppStatus& status);
 // Returns the highest share of its connection limit that any of the pods uses.
 std::optional<double> connectionShare(const Pods& pods);

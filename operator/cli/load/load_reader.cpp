@@ -70,8 +70,8 @@ Usage LoadReader::readUsage(const AppSnapshot& snapshot, Load& load) {
     return out;
 }
 
-// Reads the nodes' CPU usage. If the user may not read nodes, pods without a limit get no
-// `cpuShare`.
+// Reads the nodes' CPU usage. A pod without a CPU limit takes its saturation (`cpuShare`) from its
+// node, so that value is missing if the user may not read nodes.
 void LoadReader::readNodes(Usage& usage) {
     if (const auto now = std::chrono::steady_clock::now(); now >= nextNodeReading_) {
         nextNodeReading_ = now + kBetweenNodeReadings;

@@ -1,5 +1,5 @@
-// Measures an application's load with a Meter for each server and with the metrics API. Rates need
-// a second call of read(), some seconds after the first. It is not thread-safe.
+// Measures an application's load from the metrics API and from each server pod's counters (Meter).
+// Rates need a second call of read(), some seconds after the first. It is not thread-safe.
 #pragma once
 
 #include <map>
@@ -13,7 +13,7 @@
 
 namespace cli::load {
 
-// The limit on meters. Each meter runs a kubectl process on the user's machine.
+// The most pods whose counters are read. Each needs a kubectl process on the user's machine.
 inline constexpr size_t kMostMeters = 48;
 
 class LoadReader {

@@ -50,8 +50,8 @@ void Meter::run(const std::stop_token& stop) {
     std::chrono::seconds backoff{0};
     do {
         source_.port != 0 ? readEndpoint(stop) : readCommand(stop);
-        // Failures back off, or a user without the exec permission would fill the audit log with
-        // denials.
+        // Wait longer after each failure. Otherwise a user who may not exec into pods would fill
+        // the audit log with denials.
         backoff = summary().last.empty()
                       ? std::min(backoff * 2 + std::chrono::seconds(1), kLongestBackoff)
                       : std::chrono::seconds(0);

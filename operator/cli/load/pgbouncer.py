@@ -1,5 +1,5 @@
-"""Prints readings of the PgBouncer in this pod as "name:value" lines. Arguments: how many, the seconds between them, and the
-text that ends each. The plugin sends this file with the command."""
+"""Prints statistics of this pod's PgBouncer as "name:value" lines. The kubectl plugin runs this file in the pod with `python -c`.
+Arguments: the number of samples, the seconds between them, and the text to print after each sample."""
 import contextlib
 import sys
 import time

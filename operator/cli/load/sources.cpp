@@ -60,7 +60,7 @@ Values parseRedis(std::string_view text) {
     if (!info.contains("keyspace_hits")) {
         return {};
     }
-    constexpr double kDataBytesPerMiB = 0.6 * 1024 * 1024;  // the ratio that redis.sh uses
+    constexpr double kDataBytesPerMiB = 0.6 * 1024 * 1024;  // redis.sh sets maxmemory to 60 %
     const auto room = plan::redisClientRoom(std::lround(info["maxmemory"] / kDataBytesPerMiB));
     // Redis does not count replication and AOF buffers against `maxmemory`.
     return {{kHits, info["keyspace_hits"]},
@@ -78,7 +78,8 @@ Values parseHaproxy(std::string_view text) {
     for (const auto& [series, value] : numbersIn(text, ' ')) {
         const auto has = [&name = series](const char* label) { return name.contains(label); };
         const double errors = has("code=\"5xx\"") ? value : 0;
-        // These backends lead to another part of HAProxy, the other region or the bucket.
+        // Skips backends that are not the application's pods. They forward to another part of
+        // HAProxy, the other region or the bucket.
         if (has("proxy=\"retry\"") || has("proxy=\"release.") || has("proxy=\"region.") ||
             has("proxy=\"bucket\"")) {
             continue;
@@ -119,7 +120,8 @@ Values parseEdge(std::string_view text) {
 
 Values parseBroker(std::string_view text) {
     constexpr std::string_view kLabel = "queue=\"";
-    // The entry "queues" keeps the reading from being empty if the broker leads no queue.
+    // "queues" is set even if this RabbitMQ node is the leader of no queue, because the caller
+    // treats an empty result as a failed reading.
     Values out{{"queues", 0}};
     for (const auto& [series, value] : numbersIn(text, ' ')) {
         const size_t label = series.find(kLabel);
@@ -145,8 +147,8 @@ std::vector<std::string> shellScript(const std::string& script) {
     return withArguments({"/bin/sh", "-c", script, "sh"});
 }
 
-// Returns a script that prints Redis INFO repeatedly. It saves its arguments first, because the
-// login code replaces them with those for redis-cli.
+// Returns a script that prints Redis INFO repeatedly. The script saves its arguments first, because
+// kAsRedisAdmin reuses "$@" for the arguments of redis-cli.
 std::string redisScript() {
     return std::string("left=$1 pause=$2 end=$3; shift 3; ") + kAsRedisApplication + kAsRedisAdmin +
            R"(while [ $((left -= 1)) -ge 0 ]; do redis-cli "$@" info; printf %s "$end"; sleep "$pause"; done)";

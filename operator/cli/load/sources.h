@@ -1,4 +1,4 @@
-// Defines how to read each kind of server's counters, and the common names for those counters.
+// How to read the counters of each kind of server, and the names that all kinds share for them.
 #pragma once
 
 #include <cstdint>
@@ -56,8 +56,8 @@ struct Source {
     // The pod's HTTP endpoint. The port is 0 if a command is used.
     int64_t port = 0;
     std::string path = {};
-    // A command that prints readings for a minute. It has to end by itself, because Kubernetes does
-    // not stop a command when its client disappears.
+    // A command that prints readings for a minute, and its container. The command has to end by
+    // itself, because Kubernetes does not stop a command when its client disappears.
     std::string container = {};
     std::vector<std::string> command = {};
     // Parses one reading. Returns no values if the text is not a reading.
@@ -65,8 +65,7 @@ struct Source {
     bool reportsUsage = false;  // the same port also serves plan::kProxyUsagePath
 };
 
-// Parses a response from plan::kProxyUsagePath. Returns no values if the text is not a usage
-// report.
+// Parses a response from plan::kProxyUsagePath. Returns no values for any other text.
 Values parseProxyUsage(const std::string& text);
 
 // Returns how to read the pod's counters. Empty for pods without counters, such as web pods.

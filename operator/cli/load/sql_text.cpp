@@ -49,8 +49,8 @@ size_t lengthWhile(std::string_view sql, size_t from, bool (*belongs)(char)) {
     return from;
 }
 
-// Returns the length of the quoted token at the start of `sql`. Whether a backslash escapes a quote
-// depends on the session and the string's prefix, so such a string extends to the end of the text.
+// Returns the length of the quoted token at the start of `sql`, or kEnd if its end is unknown. That
+// includes a string with \' in it, which may or may not be an escape, depending on the session.
 size_t quotedLength(std::string_view sql) {
     for (size_t at = sql.find(sql[0], 1); at != kEnd; at = sql.find(sql[0], at + 2)) {
         if (sql[0] == '\'' && sql[at - 1] == '\\') {
@@ -161,7 +161,7 @@ std::string withoutConstants(std::string_view sql) {
         out += count == tokens.size() ? "" : count == 0 ? "..." : " ...";
     }
     if (out.size() > kLongestStatement) {
-        // The middle is cut, because an ORM's long column list comes before the table and the
+        // Cut the middle, which is usually an ORM's long column list, to keep the table and the
         // condition.
         const auto boundary = [&](size_t at) {
             while (at < out.size() && (static_cast<unsigned char>(out[at]) & 0xC0U) == 0x80U) {

@@ -104,8 +104,8 @@ Statements statementsOf(const std::map<std::string, base::Result<std::string>>& 
     StatementTally tally;
     for (const auto& [pod, output] : outputs) {
         if (!output) {
-            // The error has the first line that kubectl or psql printed. If that line is a row of
-            // JSON, the script had started, and the row may contain a password.
+            // The error is the first line that kubectl or psql printed. If that line is a JSON row
+            // of the measurement, it may contain a password, so a generic message replaces it.
             const auto& why = output.error().message;
             out.problem = !why.contains("{\"")
                               ? base::withoutPasswords(why)
@@ -131,7 +131,7 @@ Statements statementsOf(const std::map<std::string, base::Result<std::string>>& 
 
 StatementReader::StatementReader(const base::Result<Kubectl>& kubectl,
                                  const std::vector<base::Json>& pods, std::chrono::seconds time) {
-    // LoadReader already reports a missing kubectl, and servers beyond kMostMeters.
+    // Stay silent here: LoadReader already reports if kubectl is missing or servers are too many.
     if (!kubectl) {
         return;
     }

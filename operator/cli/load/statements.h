@@ -1,5 +1,5 @@
-// Finds the SQL statements that took the most database time or waited for locks. Their texts have
-// no constants (sql_text.h). StatementReader measures in the background, and finish() blocks.
+// Finds the SQL statements that took the most database time or waited for locks. Literal values are
+// removed from their text (sql_text.h). StatementReader measures in the background until finish().
 #pragma once
 
 #include <chrono>
@@ -33,7 +33,8 @@ struct Statements {
     std::vector<SlowStatement> slowest = {};
     std::vector<LockWait> lockWaits = {};
     std::string problem = {};  // why measurements are missing, and the remedy
-    // The calls of each session feature, such as "LISTEN", since the statistics were reset.
+    // How often each feature that needs a session, such as "LISTEN", was used since the statistics
+    // were reset.
     std::map<std::string, int64_t> sessionFeatures = {};
 };
 
@@ -45,11 +46,10 @@ inline constexpr const char* kPoolingRemedy =
     "DATABASE_DIRECT_URL, or set such state up in each transaction; calls by the migration do not "
     "matter, because it connects directly";
 
-// Returns the command to run in a member's `postgres` container. It ends by itself after `time`.
+// Returns the command that measures statements for `time` in a database pod's `postgres` container.
 Words statementsCommand(std::chrono::seconds time);
 
-// Combines each pod's output of statementsCommand(). `kubectl` is the command line shown in
-// remedies.
+// Combines each pod's output of statementsCommand(). `kubectl` is the command to show in advice.
 Statements statementsOf(const std::map<std::string, base::Result<std::string>>& outputs,
                         const std::string& kubectl);
 

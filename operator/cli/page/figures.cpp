@@ -61,7 +61,8 @@ void addWebFigures(const Pods& balancers, Figures& out) {
     out.requests(balancers, load::kWebRequests, load::kWebErrors);
     const auto measured = std::ranges::count_if(
         balancers, [](const auto* pod) { return pod->counters.last.contains(load::kWebSeconds); });
-    // The time is shown only under traffic: HAProxy averages the last 1,024 requests, however old.
+    // The response time is hidden without traffic, since HAProxy's average would be of old
+    // requests.
     if (measured > 0 && load::perSecond(balancers, load::kWebRequests).value_or(0) > 0) {
         const double sum = load::lastValue(balancers, load::kWebSeconds).value_or(0);
         out.number(sum * 1000 / static_cast<double>(measured), "ms to respond");
@@ -77,8 +78,8 @@ void addClientFigure(const Pods& pods, Figures& out) {
 void addDatabaseFigures(const api::AppStatus& status, const Pods& members, Figures& out) {
     const auto rate = load::transactionRate(status, members);
     out.number(rate, "transactions/s");
-    // Writes are capped at the transaction rate, which PostgreSQL publishes up to ten seconds
-    // later.
+    // The write rate is capped at the transaction rate. It could otherwise appear higher, because
+    // PostgreSQL publishes transaction counts up to ten seconds late.
     out.number(std::min(rate, load::perSecond(members, load::kWrites)), "writes/s");
     Figure lag;
     Figure disk;

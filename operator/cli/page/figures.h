@@ -1,4 +1,4 @@
-// The figures that the live page shows for a tier or a pod.
+// The measured values that the web page of `kubectl scalableapp open` shows for a tier or a pod.
 #pragma once
 
 #include <string>

@@ -32,8 +32,8 @@ class ActivityReader {
             listAsJson(client_, kEvents,
                        {.namespace_ = namespace_, .fieldSelector = "involvedObject.uid=" + uid})
                 .value_or({});
-        // Finished runs are large and many, so only those that were active during this session are
-        // read.
+        // Finished chaos runs are large and many, so this lists only the active ones, which have
+        // kChaosLabel. A run that drops out of the list is fetched once more for its result.
         out.chaosRuns = listAsJson(client_, chaos::kChaosRuns,
                                    {.namespace_ = namespace_,
                                     .labelSelector = api::kChaosLabel + ("=" + seen.view.name)})
@@ -93,7 +93,8 @@ int openCommand(const Globals& globals, const OpenFlags& flags) {
     if (!url) {
         return complain(url.error().message, kFailed);
     }
-    // No browser is started, because its arguments would show the token to other users.
+    // No browser is started, because its command line would show the URL's access token to other
+    // users.
     std::cout << (globals.output == "text" ? "Open " + *url + " in a browser. Ctrl-C stops it.\n"
                                            : render({{"url", *url}}, globals.output))
               << std::flush;

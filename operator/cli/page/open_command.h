@@ -1,4 +1,4 @@
-// `kubectl scalableapp open NAME`: serves the live page until Ctrl-C.
+// `kubectl scalableapp open NAME`: serves a web page with the application's status until Ctrl-C.
 #pragma once
 
 #include <string>

@@ -145,7 +145,8 @@ Json rowOf(const AppSnapshot& seen, const Row& row, const load::Load& load) {
     const auto* condition =
         api::findCondition(view.status.conditions,
                            hop != view.path.end() ? hop->condition : std::string(row.condition));
-    // One condition covers all sets of a tier, so a complete set is not blamed for another one.
+    // A tier's replicated sets, such as two database clusters, share one condition. If this set has
+    // a primary and all its pods ready but another set does not, this row ignores the condition.
     const bool excused =
         set != nullptr && isComplete(*set) && hasIncompleteSet(view.status, row.tier);
     const bool fails = !excused && hop != view.path.end() && !hop->works;

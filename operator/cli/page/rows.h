@@ -1,5 +1,5 @@
-// The request path as the live page draws it: one row for each tier or replicated set, with its
-// pods.
+// Builds the rows of the status web page that `open` serves. Each row shows the pods of one tier,
+// or of one replicated set of servers.
 #pragma once
 
 #include "base/json.h"
@@ -8,7 +8,7 @@
 
 namespace cli::page {
 
-// Returns the rows in the order of a request. A row's `parent` is the row that sends it traffic.
+// Returns the rows in the order that a request passes them. A row gets traffic from its `parent`.
 base::Json rowsOf(const AppSnapshot& seen, const load::Load& load,
                   const std::vector<plan::Tier>& tiers = plan::tiers());
 

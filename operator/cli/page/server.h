@@ -1,6 +1,6 @@
-// Serves the live page and its state on 127.0.0.1. Other local users can connect to the port, so
-// every path begins with a random token. The Host header is checked to prevent DNS rebinding. Any
-// thread may call publish().
+// Serves the status web page of the `open` command on 127.0.0.1. Other local users can connect to
+// the port, so every path begins with a random token. The Host header is checked to prevent DNS
+// rebinding. Any thread may call publish().
 #pragma once
 
 #include <atomic>

@@ -18,7 +18,7 @@ using base::textAt;
 
 constexpr size_t kMostEntries = 8;
 
-// Returns the zone columns. The spec's zones come first, and keep their column even without pods.
+// Returns the zone names for the page's columns. The spec's zones come first, even without pods.
 Json zonesOf(const Json& app, const Json& rows) {
     std::vector<std::string> names;
     for (const auto& zone : base::arrayAt(app, "/spec/zones")) {
@@ -39,7 +39,7 @@ Json zonesOf(const Json& app, const Json& rows) {
     return names;
 }
 
-// Operations, shard moves and chaos runs that are under way.
+// Returns an entry for each running operation, shard move and chaos run.
 Json inProgress(const api::AppStatus& status, const Activity& activity) {
     auto out = Json::array();
     const auto add = [&](const std::string& title, const std::string& text) {
@@ -53,8 +53,8 @@ Json inProgress(const api::AppStatus& status, const Activity& activity) {
         }
     }
     for (const auto& operation : status.operations) {
-        // Shard moves are added below, from `status.sharding.move`, which every operator version
-        // writes.
+        // Shard moves are skipped here. They are added below from `status.sharding.move`, which
+        // every operator version writes.
         if (operation.running() && operation.kind != api::OperationKind::Move &&
             operation.kind != api::OperationKind::Split) {
             add(std::format("{} of {}: {}", api::word(operation.kind),
@@ -93,7 +93,7 @@ Json recent(const Activity& activity) {
     }
     std::ranges::stable_sort(out, std::greater(),
                              [](const Json& entry) { return textAt(entry, "/time"); });
-    // Only the newest entry of each title is kept, or a rollout's repeats would push out the rest.
+    // Only the newest entry of each title is kept, so repeated events do not push out the others.
     std::set<std::string> titles;
     std::erase_if(
         out, [&](const Json& entry) { return !titles.insert(textAt(entry, "/title")).second; });
@@ -165,7 +165,8 @@ Json stateOf(const AppSnapshot& seen, const load::Load& load, const Activity& ac
         verdict = "In maintenance";
         cause = view.maintenance;
     } else if (view.ready) {
-        // The status lags behind the pods, for longer if the operator's own node is lost.
+        // The status can still say Ready after pods have failed, especially if the operator's own
+        // node is lost. The verdict therefore also depends on the pods.
         verdict = allWell ? "Ready" : "Degraded";
         cause = allWell ? "The application matches its spec."
                         : "Some tiers lack pods, although the operator's last status is Ready.";

@@ -1,4 +1,4 @@
-// Builds the JSON document that the live page polls, with everything that the page shows.
+// Builds the JSON document that the web page of `kubectl scalableapp open` polls and shows.
 #pragma once
 
 #include <vector>
@@ -11,7 +11,7 @@
 namespace cli::page {
 
 struct Activity {
-    std::vector<base::Json> events = {};  // the ScalableApp's events
+    std::vector<base::Json> events = {};
     std::vector<base::Json> chaosRuns = {};
 };
 

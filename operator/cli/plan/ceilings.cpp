@@ -14,8 +14,8 @@ namespace {
 
 using Ceilings = std::vector<PassedCeiling>;
 
-// Warns if the bulkhead admits fewer requests than the autoscaler's target. Each load balancer gets
-// an equal share of a pod's bulkhead, rounded down.
+// Warns if the limit of concurrent requests per web pod (the bulkhead) is below the autoscaler's
+// target. The limit is divided among the load balancers, and each share is rounded down.
 void addBulkheadCeiling(const api::ScalableApp& app, const api::Bulkhead& bulkhead, Ceilings& out) {
     const int64_t balancers = app.loadBalancer.replicas;
     const int64_t share = std::max<int64_t>(bulkhead.maxConcurrentRequests / balancers, 1);

@@ -1,5 +1,5 @@
-// Finds the parts of a valid spec that exceed a known limit (docs/sizing.md), for `plan` and
-// `check`.
+// Finds the parts of a valid spec that exceed a known limit (docs/sizing.md), for the plugin's
+// commands `plan` and `check`.
 #pragma once
 
 #include <string>

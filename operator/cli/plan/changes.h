@@ -10,15 +10,15 @@
 
 namespace cli {
 
-// What happens to an object. Apply is for a document of the file that was not compared, and Unknown
-// for an object that the user may not read.
+// What happens to an object. `Apply` is for another document in the user's file, such as a Secret,
+// whose changes are not listed. `Unknown` means that the user may not read the object.
 enum class Action { Make, Change, Keep, Remove, Refuse, Apply, Unknown };
 
 struct FieldChange {
     std::string path;  // for example "spec.template.spec.containers[web].image"
     std::string from;  // the old value as compact JSON; empty if the field is absent
     std::string to;
-    // `from` and `to` without masked secrets. Only revealValues() puts these into any output.
+    // The unmasked `from` and `to`, which may hold secrets. Only revealValues() shows them.
     std::string plainFrom = {};
     std::string plainTo = {};
 };
@@ -29,23 +29,24 @@ struct Change {
     std::string name;
     std::vector<FieldChange> fields;
     std::string effect;  // for example "restarts 3 pods"; empty if there is no notable effect
-    bool later = false;  // the change waits for a migration, or until a replacement serves
+    bool later = false;  // the change waits for a migration, or for new pods to serve
 };
 
-// Adds a change of the replica count to `change`. Planned objects do not contain that count.
+// Adds to `change` that the replica count goes from `live`'s to `wanted`. The comparison of fields
+// misses this, because the planned objects omit `spec.replicas`.
 void addCount(Change& change, const base::Json& live, int64_t wanted);
 
-// Describes the change for `web.rollout: Recreate`, which replaces all web pods and workers at
-// once.
+// Rewrites the effect for `web.rollout: Recreate`: all old pods stop before a new one starts.
 void describeAsRecreated(Change& change, const base::Json& live);
 
-// Returns the fields of `intent` that differ in `live`. Fields that only `live` has are ignored.
+// Returns the fields of the desired object `intent` that differ in `live`. Fields that only `live`
+// has are ignored.
 std::vector<FieldChange> fieldChanges(const base::Json& intent, const base::Json& live);
 
 // Describes the action on `object`. `live` is the object in the cluster, or null for Action::Make.
 Change changeOf(const base::Json& object, const base::Json* live, Action action);
 
-// Returns a change that reports the refusal of the whole application, with the reason.
+// Returns a change that says that the whole application is refused, and why.
 Change refusalOf(const std::string& app, const std::string& why);
 
 void revealValues(std::vector<Change>& changes);

@@ -47,8 +47,7 @@ std::string patroniImageIn(const base::Json& statefulSet) {
     return "";
 }
 
-// Infers the operator's settings from the objects it created, since the plugin cannot see its
-// flags.
+// Infers the operator's settings from the objects it created. The plugin cannot see its flags.
 reconcile::ExposureSettings settingsSeen(const std::vector<base::Json>& children) {
     reconcile::ExposureSettings out;
     out.metricsReaders = plan::metricsReadersSeen(children);
@@ -82,7 +81,7 @@ reconcile::ExposureSettings settingsSeen(const std::vector<base::Json>& children
     return out;
 }
 
-// Reads the live objects that have a planned name, including those with another owner.
+// Reads the cluster's version of each planned object, even if it belongs to another owner.
 kube::ApiResult<LiveObjects> liveObjects(kube::Client& client, const Steps& steps,
                                          const kube::Meta& app,
                                          std::set<std::string>& forbiddenKinds) {
@@ -111,8 +110,7 @@ kube::ApiResult<LiveObjects> liveObjects(kube::Client& client, const Steps& step
     return out;
 }
 
-// Treats objects that were handed over to the application as its own. Returns whether there are
-// any.
+// Marks the objects that are annotated for adoption by `app` as ours. Returns whether any were.
 bool adoptGivenObjects(const std::string& app, LiveObjects& objects, plan::Observed& seen) {
     bool any = false;
     for (auto& [identity, live] : objects) {
@@ -125,8 +123,8 @@ bool adoptGivenObjects(const std::string& app, LiveObjects& objects, plan::Obser
     return any;
 }
 
-// Whether a dry-run error means that the object itself is refused. Missing permissions and missing
-// kinds do not count, because those concern the operator and not the user.
+// Whether a dry-run error means that the object itself is refused. An unknown kind does not count.
+// Nor does a permission that the user lacks, because the operator makes the real write.
 bool refuses(const kube::ApiError& error) {
     bool ofObject = error.is(kube::ErrorKind::Invalid) || error.is(kube::ErrorKind::BadRequest) ||
                     error.message.contains("not declared in schema");
@@ -178,8 +176,8 @@ bool lacksPermission(const kube::ApiError& error) {
             error.message.contains(" cannot update resource "));
 }
 
-// Dry-runs the changes, because the API server's schema and admission have the final say, and marks
-// the refused ones. Returns the kinds that the user may not write.
+// Sends the changes to the API server as a dry run, and marks those that its schema or admission
+// control refuses. Returns the kinds that could not be tried, because the user may not write them.
 std::set<std::string> askServer(kube::Client& dryRun, const Manifest& manifest,
                                 const base::Json& live, const Steps& steps,
                                 std::vector<Change>& changes) {
@@ -217,7 +215,8 @@ std::set<std::string> askServer(kube::Client& dryRun, const Manifest& manifest,
     return untried;
 }
 
-// Assumes that a GatewayClass exists if the user may not list them, so the Gateway is not refused.
+// Assumes that a GatewayClass exists if the user may not list GatewayClasses. The plan would
+// otherwise refuse the Gateway.
 void allowForHiddenGatewayClass(kube::Client& client, const api::AppStatus& live,
                                 plan::Environment& environment,
                                 std::set<std::string>& forbiddenKinds) {
@@ -253,7 +252,7 @@ void noteSharedHosts(kube::Client& client, const Manifest& manifest, const base:
     }
 }
 
-// Returns a note if `commonMetadata` changes, because the operator may not update existing Secrets.
+// If `commonMetadata` changes, returns a note that existing Secrets keep their old metadata.
 std::string noteOnKeptSecrets(const api::ScalableApp& app, const base::Json& live) {
     const auto before = api::commonMetadataOf(live);
     if (!live.contains("spec") ||
@@ -282,7 +281,7 @@ kube::ApiResult<Comparison> compareWithCluster(kube::Client& client, kube::Clien
     std::set<std::string> forbiddenKinds;
     base::Json before = live ? (*live)->json() : base::Json::object();
     const auto status = api::statusIn<api::AppStatus>(before);
-    // The fallback if the user may not read the child objects. The ScalableApp is still validated.
+    // Compares and dry-runs only the ScalableApp, if the user may not read its child objects.
     const auto withoutObjects = [&](const kube::ApiError& error) -> kube::ApiResult<Comparison> {
         if (!error.is(kube::ErrorKind::Forbidden)) {
             return std::unexpected(error);
@@ -306,7 +305,8 @@ kube::ApiResult<Comparison> compareWithCluster(kube::Client& client, kube::Clien
         manifest.app.uid = meta.uid;
         manifest.app.platform = api::platformOf(status);
         if (status.sharding) {
-            // The shards' places replace any status that the manifest has.
+            // Planning needs to know where the shards are, so `status.sharding` is copied from the
+            // cluster. Of the manifest's own status, only the conditions are kept.
             auto conditions = std::move(manifest.app.status.conditions);
             manifest.app.status = api::AppStatus();
             manifest.app.status.conditions = std::move(conditions);
@@ -324,7 +324,7 @@ kube::ApiResult<Comparison> compareWithCluster(kube::Client& client, kube::Clien
     plan::useFullImageNames(manifest.app, manifest.object, seen.children, images.registry);
     reconcile::EnvironmentReader reader(client, settingsSeen(seen.children), base::systemClock());
     seen.now = base::systemClock().wall();
-    // The live status decides which facts about the cluster the reader needs.
+    // The reader uses these status fields to decide what to look up, so it gets their live values.
     auto asStored = manifest.app;
     asStored.status.exposure = status.exposure;
     asStored.status.observedGeneration = status.observedGeneration;

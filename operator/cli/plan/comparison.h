@@ -13,11 +13,12 @@ namespace cli {
 struct Comparison {
     std::vector<Change> changes;
     std::vector<std::string> notes = {};
-    // False if the user may not read a kind without which no object can be planned.
+    // False if only the spec was compared, because the user lacks permission to read child objects.
     bool isComplete = true;
 };
 
-// Returns the changes. `byKubectl` means that the manifest will be applied with `kubectl apply`.
+// Returns what applying `manifest` would change. Set `byKubectl` to predict `kubectl apply`, which
+// keeps the fields that were set by other means.
 kube::ApiResult<Comparison> compareWithCluster(kube::Client& client, kube::Client& dryRun,
                                                Manifest manifest, bool byKubectl);
 

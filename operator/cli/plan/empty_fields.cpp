@@ -7,7 +7,7 @@ namespace {
 
 using base::Json;
 
-// The most empty fields that are checked. Each one requires planning the whole application.
+// The maximum number of null fields to check. Each check plans the whole application again.
 constexpr size_t kMostEmptyFields = 64;
 
 struct EmptyField {

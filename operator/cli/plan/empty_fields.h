@@ -1,5 +1,5 @@
-// Finds fields without a value, such as `backup:`, that would turn a feature on as `backup: {}`.
-// YAML reads them as null, and the API server drops them, so only `plan` can see them.
+// Finds manifest fields without a value, such as `backup:` in place of `backup: {}`. The API server
+// drops such a null field, so its feature stays off. Only the `plan` command can still see it.
 #pragma once
 
 #include <string>

@@ -1,4 +1,4 @@
-// Reports the objects that the user may not read, so that they never look unchanged, new or kept.
+// Reports objects that the user may not read as "not compared", so that the plan does not guess.
 #pragma once
 
 #include <set>
@@ -10,12 +10,12 @@
 
 namespace cli {
 
-// Marks the changes of the unreadable `kinds` as unknown, and adds the objects of those kinds that
-// only the `live` ScalableApp needs.
+// Sets the action to Unknown for all objects of the `kinds` that the user may not read. Also adds a
+// change for each such object that the deployed application (`live`) has, but the new spec drops.
 void markNotCompared(const std::set<std::string>& kinds, const base::Json& live,
                      std::vector<Change>& changes);
 
-// Describes the spec's change and whether it can delete data, for when no object can be compared.
+// Describes the spec's change and whether it can delete data. Used if no child object is readable.
 Change changeOfSpecOnly(const base::Json& manifest, const base::Json& live, const std::string& why);
 
 }  // namespace cli

@@ -19,8 +19,8 @@ struct PlanFlags {
 // Prints the manifests' errors and warnings, and returns the exit code.
 int checkManifests(const Manifests& manifests);
 
-// Works like `plan --diff`, but only warns if the user may not read the application's objects.
-// `ofOthers` are the changes of the file's other documents.
+// Prints the changes before a deploy, like `plan --diff`, but does not fail on objects that the
+// user may not read. `ofOthers` are the changes to the file's objects other than ScalableApps.
 int previewChanges(const Globals& globals, const Manifests& manifests,
                    const std::vector<Change>& ofOthers, bool showValues);
 

@@ -1,4 +1,4 @@
-// Plans a spec change in two stages: what happens at once, and what follows when the replacements
+// Plans a spec change in two stages: what happens at once, and what happens once the new pods
 // serve, such as switching a Service or deleting old Deployments.
 #pragma once
 
@@ -12,7 +12,7 @@
 
 namespace cli {
 
-// The effect that is shown for a failed migration Job that the change keeps.
+// The text that the plan shows for a failed migration Job if the new spec leaves that Job in place.
 inline constexpr const char* kFailedMigrationStays =
     "the migration has failed; `deploy` runs it again";
 

@@ -23,7 +23,6 @@
 namespace cli {
 namespace {
 
-// A container that has a log.
 struct LogSource {
     std::string key;  // the pod's UID and the container's name, since pod names can be reused
     std::string pod;
@@ -105,8 +104,7 @@ std::string sinceTimeQuery(base::WallTime time) {
     return "&sinceTime=" + kube::percentEncode(base::formatTime(time));
 }
 
-// Parses a log line. Returns nothing without a time stamp, as in the kubelet's note on a missing
-// log.
+// Parses a log line. Returns nothing for a line without a time stamp, such as a kubelet error.
 std::optional<LogLine> parseLogLine(const LogSource& source, std::string_view line) {
     if (line.ends_with('\r')) {
         line.remove_suffix(1);
@@ -166,8 +164,8 @@ int printLogs(const Globals& globals, const NamedApp& app, const LogsFlags& flag
         base::WallTime latest;
         for (const auto& raw : base::split(log.value_or(""), "\n")) {
             if (auto line = parseLogLine(source, raw); line && isWanted(*line, flags)) {
-                // A container's times are made monotonic, so that the sort does not reorder its
-                // lines.
+                // A line's time is raised to that of the line before it, so that the sort below
+                // keeps each container's lines in order.
                 line->time = latest = std::max(latest, line->time);
                 lines.push_back(std::move(*line));
             }
@@ -243,8 +241,8 @@ class LogFollower {
         auto end = app_.session.transport->stream(
             request, [&](std::string_view raw) { take(source, raw, printed); }, stop);
         if (!end && end.error().is(kube::ErrorKind::Malformed)) {
-            // A stream drops a last line without a line feed, as after a crash, so that line is
-            // fetched.
+            // The stream drops a last line that has no line feed, as after a crash. A plain GET
+            // therefore fetches the rest of the log.
             printed = last_;
             const auto rest = app_.client.getRaw(source.url + resumeQuery(), stop);
             for (const auto& raw : base::split(rest.value_or(""), "\n")) {
@@ -266,7 +264,7 @@ class LogFollower {
     std::mutex& output_;
     int tail_;
     std::optional<std::pair<int64_t, bool>> followed_;
-    // The thread owns `last_` and `failed_` while `streaming_` is set.
+    // While `streaming_` is true, only `thread_` may access `last_` and `failed_`.
     std::optional<base::WallTime> last_;
     bool failed_ = false;
     std::atomic<bool> forbidden_ = false;
@@ -278,7 +276,7 @@ int followLogs(const Globals& globals, const NamedApp& app, const LogsFlags& fla
                std::vector<LogSource> sources) {
     std::mutex output;
     std::map<std::string, LogFollower> followers;
-    // Containers that start later are shown from their first line.
+    // `tail` is -1 after the first pass, so containers that start later are shown in full.
     for (int tail = flags.tail;; tail = -1) {
         for (const auto& source : sources) {
             auto& follower =
@@ -307,7 +305,7 @@ int followLogs(const Globals& globals, const NamedApp& app, const LogsFlags& fla
 
 void printNewLogLines(const NamedApp& app, const std::string& selector,
                       std::map<std::string, base::WallTime>& printed) {
-    // logExcerpt() drops a line that fills its whole size limit
+    // Lines are cut to this many bytes, because logExcerpt() would drop a very long line entirely.
     constexpr size_t kLongestLine = 1000;
     const auto spec = api::parseScalableApp(app.json, api::UnknownFields::Ignore).value_or({});
     std::vector<LogSource> sources;
@@ -325,7 +323,7 @@ void printNewLogLines(const NamedApp& app, const std::string& selector,
         for (const auto& raw : base::split(log.value_or(""), "\n")) {
             if (auto line = parseLogLine(source, raw); line && line->time > before) {
                 last = std::max(last, line->time);
-                // The line is redacted, because CI systems store this output.
+                // Secrets in the line are masked, because CI systems store this output.
                 const auto shown = plan::logExcerpt(spec, base::cutUtf8(line->text, kLongestLine));
                 line->text = shown.empty() ? "" : shown.front();
                 printLogLine({}, *line);

@@ -16,7 +16,7 @@ namespace cli {
 
 struct LogsFlags {
     std::string name;
-    std::vector<std::string> tiers;  // defaults to the tiers of the application's programs
+    std::vector<std::string> tiers;  // defaults to the tiers that run the user's own code
     std::string container;           // empty selects all containers
     std::string request;             // if set, only lines with this request ID are shown
     int tail = 100;                  // the number of lines for each container; -1 shows all
@@ -26,7 +26,8 @@ struct LogsFlags {
     LinePattern grep = {};
 };
 
-// Prints the log lines that are new since the last call. `printed` has each container's last time.
+// Prints the log lines that are new since the last call. `printed` keeps the time of each
+// container's last printed line between calls.
 void printNewLogLines(const NamedApp& app, const std::string& selector,
                       std::map<std::string, base::WallTime>& printed);
 

@@ -1,5 +1,5 @@
-// The kubelet sends the status 200 before it opens a container's log. If it has removed that
-// container meanwhile, the body is its error message.
+// Detects an error message in place of a log. The kubelet sends the status 200 before it opens the
+// log, so if the container has been removed meanwhile, the error arrives as the body.
 #pragma once
 
 #include <string_view>

@@ -50,8 +50,8 @@ class OneOffPod {
         return {};
     }
 
-    // Returns the main container's state `which`, such as "running", or null if it is in another
-    // state.
+    // Returns the details of the main container's state if it is `which` (such as "running"), or
+    // null.
     const base::Json* state(const std::string& which) const {
         const auto* status = api::mainContainerStatusEntry(json_);
         return status == nullptr ? nullptr : base::at(*status, "/state/" + which);
@@ -146,8 +146,7 @@ base::Status awaitStart(OneOffPod& pod, const RunFlags& flags) {
                       std::to_string(flags.startTimeoutSeconds) + " s): " + pod.description());
 }
 
-// Returns `code`. If a signal ended the pod, as for a deadline or an eviction, it prints the
-// reason.
+// Returns `code`. If a signal ended the pod, as in an eviction, it first prints the reason.
 int explainedExit(OneOffPod& pod, int code) {
     if (code > 128 && !interrupted() && pod.refresh() && pod.hasFailed()) {
         complain("pod " + pod.name() + " ended: " + pod.description());
@@ -156,7 +155,7 @@ int explainedExit(OneOffPod& pod, int code) {
 }
 
 int awaitExitCode(OneOffPod& pod) {
-    // The kubelet reports the end a moment after the streams have closed.
+    // The exit code is polled, because the kubelet reports it a moment after the streams close.
     const auto until = std::chrono::steady_clock::now() + std::chrono::seconds(30);
     do {
         if (auto read = pod.refresh(); !read) {
@@ -199,8 +198,8 @@ int runWithoutShell(const Target& target, const RunFlags& flags) {
     return awaitExitCode(pod);
 }
 
-// Copies the images of the running servers into the target. The pod's init container uses a
-// server's image, and only the operator knows the default images.
+// Returns `target` with the images that its database, cache and queue pods really run. The init
+// container of `run`'s pod needs one of them, and the plugin does not know the operator's defaults.
 Target withImagesOfServers(Target target) {
     auto& app = target.app;
     const auto follow = [&](auto& server, const std::string& tier) {
@@ -223,8 +222,9 @@ Target withImagesOfServers(Target target) {
     return target;
 }
 
-// Whether a Recreate release has stopped the application. A new pod would prolong the downtime or
-// run beside the migration. After a failed migration it is allowed, since a repair may need it.
+// Whether a `Recreate` rollout has stopped the application. `run` then refuses to start a pod,
+// because the pod would prolong the downtime or run during the migration. After a failed migration
+// this returns false, because the user may need `run` for a repair.
 bool isStoppedForRelease(const api::ScalableApp& app) {
     const auto step = app.status.recreate->step;
     return step == api::RecreateStep::StoppingWeb ||

@@ -9,9 +9,9 @@
 namespace cli {
 namespace {
 
-// The idle container's script. The kubelet sends STOPSIGNAL only to process 1, so the script passes
-// SIGTERM on to the command and waits. In a shared process namespace it is not process 1, and sends
-// none.
+// The script that keeps the container alive while the user's command runs through exec. The kubelet
+// signals only process 1, so the script forwards SIGTERM to the command and waits for it. In a
+// shared process namespace the script is not process 1, and forwards nothing.
 constexpr const char* kIdleScript =
     "trap '[ $$ = 1 ] && kill -TERM -1 && while kill -0 -1; do sleep 1; done; exit 0' "
     "TERM INT QUIT HUP USR1 USR2 WINCH; "
@@ -49,8 +49,8 @@ base::Result<base::Json> podRunning(const api::ScalableApp& app, int64_t timeout
     metadata.erase("name");
     metadata["generateName"] = app.name + "-run-";
     api::addCommonMetadata(app.commonMetadata, metadata);
-    // The pod is still deleted with the application. blockOwnerDeletion would need more
-    // permissions.
+    // A plain owner reference is enough to delete the pod with the application. Setting
+    // blockOwnerDeletion would require more permissions from the user.
     if (metadata.contains("ownerReferences")) {
         metadata["ownerReferences"][0].erase("controller");
         metadata["ownerReferences"][0].erase("blockOwnerDeletion");

@@ -21,7 +21,7 @@ std::string enumerated(const std::vector<std::string>& words) {
     return out;
 }
 
-// Adds --since and --grep. Both search the whole logs, unless --tail is given too.
+// Adds --since and --grep. Either flag turns off the default line limit, unless --tail is given.
 void addLineFilters(CLI::App& command, LogsFlags& flags, const CLI::Option* tail) {
     command
         .add_option_function<std::string>(

@@ -1,4 +1,4 @@
-// Declares `run` and `logs`.
+// Declares the `run` and `logs` commands.
 #pragma once
 
 #include "cli/common/command_line.h"

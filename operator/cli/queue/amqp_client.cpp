@@ -83,7 +83,8 @@ AmqpClient::AmqpClient(std::string user) : state_(amqp_new_connection()), user_(
 
 AmqpClient::~AmqpClient() {
     if (healthy_) {
-        // A nack, unlike a closed channel, does not count as a failed delivery in RabbitMQ 4.3.
+        // Fetched messages are put back with a nack, because RabbitMQ 4.3 would count a closed
+        // channel as a failed delivery.
         if (holdsMessages_) {
             amqp_basic_nack(state_, kAmqpChannel, 0, /*multiple=*/1, /*requeue=*/1);
         }
@@ -160,7 +161,7 @@ base::Result<std::unique_ptr<AmqpMessage>> AmqpClient::get(const std::string& qu
 base::Status AmqpClient::publish(const std::string& queue, const AmqpMessage& message) {
     auto properties = message.message_->properties;
     auto headers = headersToRepublish(properties);
-    // The broker refuses a user_id that is not the publisher's own.
+    // The broker refuses another user's user_id, so the value is moved to a header.
     if ((properties._flags & AMQP_BASIC_USER_ID_FLAG) != 0 && asText(properties.user_id) != user_) {
         auto& kept = headers.emplace_back();
         kept.key = amqp_cstring_bytes("x-original-user-id");
@@ -192,7 +193,7 @@ base::Status AmqpClient::awaitConfirm() {
             continue;
         }
         switch (frame.payload.method.id) {
-            // the broker still sends an acknowledgement after a return
+            // The broker could not route the message. An ack still follows, so the loop goes on.
             case AMQP_BASIC_RETURN_METHOD:
                 returned = true;
                 break;

@@ -46,7 +46,6 @@ class AmqpClient {
     AmqpClient(const AmqpClient&) = delete;
     AmqpClient& operator=(const AmqpClient&) = delete;
 
-    // Returns the broker's version, such as "4.3.6".
     std::string brokerVersion() const;
     base::Result<QueueDepth> depth(const std::string& queue);
     // Fetches one message. Returns null if the queue is empty.
@@ -54,7 +53,7 @@ class AmqpClient {
     // Publishes a message, and succeeds only when the broker confirms that the queue holds it.
     base::Status publish(const std::string& queue, const AmqpMessage& message);
     base::Status acknowledge(const AmqpMessage& message);
-    // Deletes the queue's messages, and returns their number.
+    // Deletes the queue's messages, and returns how many there were.
     base::Result<int64_t> purge(const std::string& queue);
 
   private:

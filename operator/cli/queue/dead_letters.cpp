@@ -24,7 +24,6 @@ base::Result<api::MessageQueue> chooseQueue(const api::ScalableApp& app, const s
         return base::fail(app.name + " has no `queue.queues`");
     }
     const auto& queues = app.queue->queues;
-    // A queue's name in the spec takes precedence over another queue's name in the broker.
     if (auto found = std::ranges::find(queues, name, &api::MessageQueue::name);
         found != queues.end()) {
         return *found;

@@ -1,4 +1,4 @@
-// The logic and output of the queue commands that need no connection to a broker.
+// The parts of the `queue` commands that work without a connection to RabbitMQ.
 #pragma once
 
 #include <string>
@@ -13,8 +13,9 @@ namespace cli {
 // empty `name` selects the only queue.
 base::Result<api::MessageQueue> chooseQueue(const api::ScalableApp& app, const std::string& name);
 
-// Whether the queue drops a message that was returned too often. RabbitMQ 4 does that by default,
-// and counts deliveries from before the dead-lettering. `queue` comes from the management API.
+// Whether the queue drops a message that was read and requeued too often. RabbitMQ 4 does so by
+// default. In a dead-letter queue, the deliveries from the message's original queue count too.
+// `queue` is the queue's description from the management API.
 bool hasDeliveryLimit(const base::Json& queue, const std::string& brokerVersion);
 
 // Describes a dead letter. The body is text if it is printable UTF-8, and otherwise base64.

@@ -96,7 +96,6 @@ base::Status checkSafeToRead(const Target& target, const Broker& broker, const s
     return {};
 }
 
-// The dead-letter queue that a verb works on.
 struct DeadLetters {
     const Target& target;
     Broker& broker;
@@ -122,8 +121,8 @@ int withDeadLetters(const Globals& globals, const QueueFlags& flags,
     });
 }
 
-// Calls `use` for the oldest dead letters. Messages that arrive meanwhile are left alone, because a
-// requeued message that fails again would otherwise loop forever.
+// Calls `use` for the oldest `limit` dead letters, or for all if `limit` is 0. It skips those that
+// arrive meanwhile, or a requeued message that keeps failing would be handled forever.
 base::Status forEachLetter(const DeadLetters& dead, int64_t limit,
                            const std::function<base::Status(const AmqpMessage&)>& use) {
     const int64_t count = limit == 0 ? dead.count : std::min(limit, dead.count);
@@ -213,7 +212,7 @@ int queuePeekCommand(const Globals& globals, const QueueFlags& flags) {
         if (!status) {
             return failWith(status.error());
         }
-        // Closing the connection puts the messages back now, before a pager can block the output.
+        // Close the connection now, which requeues the messages that were read. Printing may block.
         dead.broker.amqp.reset();
         text += std::to_string(letters.size()) + " of " + countOfLetters(dead.count) + " in " +
                 dead.name + "\n";

@@ -1,5 +1,5 @@
-// `kubectl scalableapp queue list|peek|requeue|purge NAME [QUEUE]`: the dead letters of the queues
-// in `queue.queues`. The plugin speaks AMQP to a broker through a port-forward.
+// `kubectl scalableapp queue list|peek|requeue|purge NAME [QUEUE]`: inspects, retries or deletes
+// dead-lettered messages. The plugin speaks AMQP to a broker through a port-forward.
 #pragma once
 
 #include <string>
@@ -16,7 +16,6 @@ struct QueueFlags {
     int timeoutSeconds = kDefaultWaitSeconds;
 };
 
-// Each command returns its exit code.
 int queueListCommand(const Globals& globals, const QueueFlags& flags);
 int queuePeekCommand(const Globals& globals, const QueueFlags& flags);
 int queueRequeueCommand(const Globals& globals, const QueueFlags& flags);

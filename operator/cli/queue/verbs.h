@@ -1,4 +1,3 @@
-// Declares the `queue` command.
 #pragma once
 
 #include "cli/common/command_line.h"

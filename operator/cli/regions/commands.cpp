@@ -66,7 +66,7 @@ std::string takesWrites(const Json& primary) {
            base::dumpJson(primary.at("term"));
 }
 
-// A change of `geo.primary` in this region alone, which can lose data.
+// A failover or a rejoin: it changes `geo.primary` in this region only, and can lose data.
 struct LossyChange {
     base::Result<Json> primary;
     std::string loss;
@@ -88,7 +88,8 @@ base::Status awaitLossy(const RegionFlags& flags, const NamedApp& app, const Los
     if (refusal.empty()) {
         return done;
     }
-    // `forceTerm` is removed, or it would force a failover when the regions next lose contact.
+    // The forced failover was refused, so `forceTerm` is removed from the spec again. It would
+    // otherwise force a failover when the regions next lose contact.
     auto unforced = *change.primary;
     unforced.erase("forceTerm");
     done = setPrimary(app, unforced);

@@ -1,5 +1,5 @@
 // The `kubectl scalableapp region` commands except `drill`. Each returns its exit code. They change
-// only `geo.primary`, so a commit of that field has the same effect.
+// only `geo.primary`, so changing that field in Git has the same effect.
 #pragma once
 
 #include "cli/regions/pair.h"
@@ -13,7 +13,8 @@ int regionSwitchoverCommand(const Globals& globals, const RegionFlags& flags);
 int regionFailoverCommand(const Globals& globals, const RegionFlags& flags);
 int regionRejoinCommand(const Globals& globals, const RegionFlags& flags);
 
-// Prints the new `geo.primary` on stderr, because the API server now refuses the old manifest.
+// Tells the user on stderr to put the new `geo.primary` into the manifests. The API server now
+// refuses the old value, because its `term` is lower.
 void remindOfManifest(const base::Json& primary);
 
 }  // namespace cli::regions

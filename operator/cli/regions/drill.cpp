@@ -20,8 +20,8 @@ using namespace std::chrono_literals;
 
 constexpr const char* kLedgerModule = "regions.ledger";
 
-// Collects a test writer's acknowledgements as they arrive, so they count even if its region is
-// lost.
+// Reads the output of a program that writes test rows during the drill. Each acknowledged write is
+// recorded locally at once, so it still counts if the program's region is lost.
 class LedgerStream {
   public:
     LedgerStream(std::unique_ptr<Child> child, std::chrono::steady_clock::time_point start)
@@ -44,8 +44,9 @@ class LedgerStream {
         return count_ >= wanted;
     }
 
-    // Stops reading, and returns the time of each acknowledgement. The pod's clock is aligned with
-    // the local clock by the line that arrived with the least delay.
+    // Stops reading, and returns the time of each acknowledged write by row number, in milliseconds
+    // since `start`. The writing pod stamps each line with its own clock. The offset to the local
+    // clock is estimated as the smallest difference between a line's arrival and its timestamp.
     std::map<int64_t, int64_t> finish() {
         reader_.request_stop();
         reader_.join();
@@ -181,8 +182,7 @@ class DrillRun {
         return true;
     }
 
-    // Reads the test rows back. Both regions are tried, since either may be primary after a
-    // failure.
+    // Reads the test rows back. It tries both regions, as either may be primary after a failure.
     void readBack(size_t primary) {
         auto found = ask(primary, "finish");
         found = found ? found : ask(1 - primary, "finish");

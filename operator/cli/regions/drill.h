@@ -1,5 +1,6 @@
-// `kubectl scalableapp region drill`: switches to the other region and back while a test writer
-// (operator/patroni/regions/ledger.py) runs in each. The exit code is 0 for the verdict Resilient.
+// `kubectl scalableapp region drill`: makes the other region primary and switches back, while
+// operator/patroni/regions/ledger.py writes test rows in both. Exits with 0 if the report's verdict
+// is Resilient.
 #pragma once
 
 #include "cli/regions/pair.h"

@@ -11,12 +11,13 @@ namespace {
 using chaos::run::Grade;
 using chaos::run::Verdict;
 
-// A drill changes the writing region twice: there and back.
+// A drill changes the primary region twice: to the other region and back.
 constexpr size_t kHandovers = 2;
 
 struct Gaps {
     int64_t longest = 0;
-    std::vector<int64_t> atChanges;  // the write gap at each change of the writing region
+    // the pause in writes, in ms, at each change of the primary region
+    std::vector<int64_t> atChanges;
     int64_t twoPrimaries = 0;
 };
 
@@ -38,8 +39,8 @@ Gaps gapsOfCluster(const Drill& drill, int64_t cluster) {
             out.atChanges.push_back(gap);
         }
     }
-    // While both regions write, their records alternate. The two longest gaps are the handovers,
-    // and the other gaps add up to the time with two primaries.
+    // The two longest pauses are taken as the drill's two planned handovers. Any further change of
+    // region means that both regions accepted writes, so its pause is added to `twoPrimaries`.
     auto changes = out.atChanges;
     std::ranges::sort(changes, std::greater<>());
     for (size_t i = kHandovers; i < changes.size(); ++i) {
@@ -48,8 +49,8 @@ Gaps gapsOfCluster(const Drill& drill, int64_t cluster) {
     return out;
 }
 
-// Combines the gaps of all clusters: the worst of each figure, for the changes that all clusters
-// saw.
+// Returns the worst value of each field of Gaps across the PostgreSQL clusters. `atChanges` is cut
+// to the length of the shortest list among them.
 Gaps gapsOf(const Drill& drill) {
     auto out = gapsOfCluster(drill, 0);
     for (int64_t cluster = 1; cluster < drill.clusters; ++cluster) {

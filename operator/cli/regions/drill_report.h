@@ -1,4 +1,4 @@
-// Converts the result of a region drill to a report document for chaos/report.
+// Converts the result of a region drill (a test switch of the primary region) into a chaos report.
 #pragma once
 
 #include <array>
@@ -19,15 +19,15 @@ struct Drill {
     std::string namespace_;
     std::string app;
     base::WallTime startedAt;
-    // When each record was acknowledged, in milliseconds from the start. The first map is for the
-    // original primary region.
+    // For each region, maps a test row's number to the time when its write was acknowledged, in
+    // milliseconds from the start. The original primary region comes first.
     std::array<std::map<int64_t, int64_t>, 2> acknowledged = {};
-    // The pairs of region and record that were read back at the end. Empty if reading failed.
+    // The (region, row number) pairs that the database had at the end. Unset if reading failed.
     std::optional<std::set<std::pair<int64_t, int64_t>>> stored = {};
     std::vector<std::pair<base::WallTime, std::string>> timeline = {};
-    std::string failure = {};  // why a handover did not finish
-    std::string problem = {};  // why the test writes prove nothing
-    // the number of shard clusters; a record's cluster is its number modulo this
+    std::string failure = {};  // why a switch of the primary region did not finish
+    std::string problem = {};  // why the test is inconclusive, if it is
+    // The number of PostgreSQL clusters. Test row N is written to cluster N % clusters.
     int64_t clusters = 1;
 };
 

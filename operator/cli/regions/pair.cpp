@@ -78,8 +78,8 @@ base::Result<base::Json> handOver(const Pair& pair, const std::string& to,
         return primary;
     }
     const auto term = base::intAt(*primary, "/term").value_or(0);
-    // The target is changed first. Nothing happens until the source is changed too, so a refused
-    // write changes no primary.
+    // The future primary's spec is patched first. That has no effect until the current primary's
+    // spec is patched too, so if either patch fails, the primary region stays the same.
     auto done = setPrimary(target, *primary);
     done = done ? setPrimary(source, *primary) : done;
     for (const auto* app : {&target, &source}) {

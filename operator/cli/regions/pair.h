@@ -30,7 +30,7 @@ struct Pair {
     Globals peerGlobals;
 };
 
-// Like withApp, for an application that has `geo.regions`.
+// Loads the named application and calls `use`. Fails if the application has no `geo.regions`.
 int withRegion(const Globals& globals, const std::string& name,
                const std::function<int(const NamedApp&)>& use);
 
@@ -39,8 +39,7 @@ int withPair(const Globals& globals, const RegionFlags& flags,
 
 base::Status setPrimary(const NamedApp& app, const base::Json& primary);
 
-// Polls until `holds` is true for the status. On a timeout, the error has the region's last
-// message.
+// Polls until `holds` is true for the status. A timeout error quotes the region's last message.
 base::Status awaitRegion(const NamedApp& app, std::chrono::steady_clock::time_point deadline,
                          const std::function<bool(const api::AppStatus&)>& holds);
 

@@ -27,7 +27,8 @@ base::Json emptyCopyOf(const base::Json& secret, const std::string& name,
             {"data", base::Json::object()}};
 }
 
-// Derives the pooler's password as operator/patroni/logins.py does, so the first region keeps it.
+// Derives the connection pooler's database password in the same way as operator/patroni/logins.py,
+// so that adding a second region does not change that password.
 std::string poolersPassword(const std::string& agentPassword) {
     constexpr std::array<unsigned char, 10> kUser{'a', 'p', 'p', '_', 'p', 'o', 'o', 'l', 'e', 'r'};
     constexpr std::string_view kDigits = "0123456789abcdef";

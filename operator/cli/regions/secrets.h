@@ -10,11 +10,11 @@
 
 namespace cli::regions {
 
-// Returns a copy of a binding's Secret, with addresses in the other region's namespace.
+// Copies a Secret with a server's address and login, and points the addresses at `peerNamespace`.
 base::Result<base::Json> loginForPeer(const base::Json& secret, const std::string& peerNamespace);
 
-// Returns the Secret NAME-regions, given the Secret with the passwords of PostgreSQL's internal
-// users.
+// Builds the Secret NAME-regions with the passwords that both regions share. `secret` holds the
+// passwords of PostgreSQL's internal users.
 base::Result<base::Json> sharedPasswords(const base::Json& secret, const std::string& name,
                                          const std::string& peerNamespace);
 

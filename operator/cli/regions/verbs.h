@@ -1,4 +1,4 @@
-// Declares the subcommands of `region`.
+// Declares the subcommands of `kubectl scalableapp region`.
 #pragma once
 
 #include "cli/common/command_line.h"
@@ -6,7 +6,6 @@
 
 namespace cli::regions {
 
-// Adds --peer-context and --peer-namespace.
 void addPeer(CLI::App& command, RegionFlags& flags);
 
 void declareRegionVerbs(CLI::App& app, CommandLine& line);

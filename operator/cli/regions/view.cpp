@@ -53,7 +53,8 @@ void compareAt(const std::string& path, const Json& own, const Json& peer,
     }
 }
 
-// `lag` is the status of a region or of one cluster. A cluster has no `primary` and `term`.
+// Returns a table row for a region or for one database cluster. `lag` is its replication status.
+// `primary` and `term` are given only for a region.
 std::vector<std::string> regionRow(const std::string& title, const auto& lag, bool inSync,
                                    const std::string& primary = "",
                                    std::optional<int64_t> term = {}) {
@@ -70,7 +71,8 @@ std::vector<std::string> regionRow(const std::string& title, const auto& lag, bo
                                : "-"};
 }
 
-// Describes how far a region or a cluster is behind. `whyUnknown` ends the text if that is not known.
+// Describes a region's or cluster's replication lag. `whyUnknown` is appended if the lag is
+// unknown.
 std::string lagText(const std::string& title, const auto& lag, bool inSync, base::WallTime now,
                     const std::string& whyUnknown = "") {
     if (inSync) {
@@ -178,7 +180,9 @@ base::Result<Json> handoverTo(const std::string& to, const Json& source, const J
     if (isIn(ofTarget, RegionState::Primary)) {
         return base::fail(to + " is the primary region already");
     }
-    // A handover that was requested only in the target region can be finished with a higher term.
+    // "AwaitingHandover" means that the region `to` is named as primary in its own spec, but not
+    // yet in the other region's. It then reports that it is not in sync. A switchover is allowed
+    // anyway, and replaces that earlier request.
     const bool awaits = syncCondition(ofTarget).reason == "AwaitingHandover";
     if (!isIn(ofTarget, RegionState::Following) || !(isInSync(ofTarget) || awaits) ||
         !isInSync(ofSource)) {

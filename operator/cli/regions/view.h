@@ -18,15 +18,16 @@ api::Condition syncCondition(const api::AppStatus& status);
 std::string regionMessage(const api::AppStatus& status);
 bool isInSync(const api::AppStatus& status);
 
-// Whether the region is in `state`, in `term` or a later term.
+// Whether the region is in `state` and has reached `term`. The term is a counter that rises with
+// each change of the primary region.
 bool isIn(const api::AppStatus& status, api::RegionState state, int64_t term = 0);
 
-// The output of `region status`: as JSON for one region, and as a table for a list of ScalableApps.
+// The output of `region status`: one region's JSON entry, and the text table of all regions.
 base::Json regionSummary(const base::Json& app);
 std::string regionsText(const base::Json& apps);
 
-// Returns the spec fields that differ, except regional ones, as {"field", "values": {REGION:
-// VALUE}}.
+// Returns the spec fields that differ between the regions, except those that are meant to, such as
+// `zones`. Each entry is {"field": PATH, "values": {REGION: VALUE}}.
 base::Json specDifferences(const base::Json& own, const base::Json& peer);
 
 // These functions return the new `geo.primary`, or an error with the reason and the remedy.

@@ -83,7 +83,7 @@ int canaryStatusCommand(const Globals& globals, const CanaryFlags& flags) {
     });
 }
 
-// Returns why the operator would not act on the request. Empty if it would.
+// Returns why the operator would ignore `verb` (promote, abort or retry), or "" if it would act.
 std::string whyNotRequest(const NamedApp& app, const api::AppStatus& status,
                           const std::string& verb) {
     const auto& record = *status.canary;

@@ -1,5 +1,5 @@
-// `kubectl scalableapp release status|promote|abort|retry`: shows or controls a canary release. The
-// last three annotate the canary's Deployment, not the spec, so GitOps tools do not revert them.
+// `kubectl scalableapp release status|promote|abort|retry`: shows or controls a canary release.
+// Commands are stored as annotations of the canary's Deployment, where GitOps does not revert them.
 #pragma once
 
 #include "cli/common/command_line.h"

@@ -44,8 +44,7 @@ base::Result<std::string> readMaintenancePage(const std::string& file) {
     return page;
 }
 
-// Returns a progress message while an active load balancer sends the maintenance page. Otherwise
-// empty.
+// Returns a progress message while an active load balancer serves the maintenance page, or else "".
 kube::ApiResult<std::string> progressOfRemovingPage(const NamedApp& app) {
     const auto pods =
         podsOf(app.client, app.key, std::format("{}={}", api::kTierLabel, plan::kBalancerTier));
@@ -82,7 +81,8 @@ kube::ApiResult<std::string> maintenanceProgress(const NamedApp& named,
     if (condition->status == api::kTrue) {
         return std::string();
     }
-    // Ready web pods are enough, since a held release keeps `Ready` False while the old one serves.
+    // To end maintenance, ready web pods are enough. The condition `Ready` stays False while a new
+    // release is held back, although the old release serves.
     if (!enabled && status.web->ready > 0) {
         return progressOfRemovingPage(named);
     }

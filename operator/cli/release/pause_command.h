@@ -1,5 +1,4 @@
-// `kubectl scalableapp pause|resume NAME`: stops or resumes the operator's changes to an
-// application.
+// `kubectl scalableapp pause|resume NAME`: stops or resumes the operator's changes to NAME.
 #pragma once
 
 #include <string>

@@ -19,7 +19,6 @@ struct RestartFlags {
     int timeoutSeconds = 3600;  // the timeout for each tier
 };
 
-// Returns the merge patch that restarts a workload of that tier.
 base::Json restartPatch(const std::string& tier);
 
 // Requests a restart of the tier, and returns the names of its Deployments or StatefulSets.

@@ -59,7 +59,6 @@ api::Conditions conditionsOf(const Json& app) {
     return api::statusIn<api::StatusConditions>(app).conditions;
 }
 
-// Returns why the application is not Ready. Empty if it is Ready.
 std::string whyNotReadyNow(const api::Conditions& conditions) {
     const auto* ready = api::findCondition(conditions, "Ready");
     return ready == nullptr              ? "it is not Ready"
@@ -67,11 +66,14 @@ std::string whyNotReadyNow(const api::Conditions& conditions) {
                                          : "it is not Ready: " + ready->message;
 }
 
-// Returns the tier whose restart has left the application not Ready, if any. A request clears
-// RestartPending at once, so a second run would otherwise go on and break another application.
+// Returns the tier whose restart has left the application not Ready, or "". The RestartPending
+// condition cannot show this, because it clears as soon as a restart is requested. Without this
+// check, running `restart --pending` again would skip the broken application and could break the
+// next one.
 std::string unfinishedTierOf(const api::Conditions& conditions,
                              const std::vector<Json>& workloads) {
-    // Restart annotations stay on their workloads, and must not be blamed for a much later failure.
+    // A restart counts as the cause only if Ready turned False within this many seconds of it. A
+    // limit is needed, because the annotation that records the restart is never removed.
     constexpr double kMostSecondsApart = 3600;
     const auto* ready = api::findCondition(conditions, "Ready");
     base::WallTime since;
@@ -159,8 +161,8 @@ class PendingRestarts {
                            std::format("the restart of {} has not finished: {}", tier, why));
             }
             done.push_back(tier);
-            // The list is read again: a pooler's restart is pending only after the database has
-            // restarted.
+            // The list is read again, because the connection pooler's restart becomes pending only
+            // after the database has restarted.
             const auto now = workloadsToRestart(client_, key);
             if (!now) {
                 return end("Failed", now.error().message);
@@ -186,8 +188,7 @@ class PendingRestarts {
         const auto until =
             std::chrono::steady_clock::now() + std::chrono::seconds(flags_.timeoutSeconds);
         while (true) {
-            // The workloads are read first, or `Ready` could be a stale value from before the
-            // restart.
+            // The workloads are read first, so that `Ready` is not a value from before the restart.
             const auto workloads = workloadsToRestart(client_, key);
             const auto app = client_.get(reconcile::scalableApps(), key, {});
             for (const auto* error :

@@ -17,8 +17,8 @@ namespace {
 using base::Json;
 using base::textAt;
 
-// Names the releases that the rollback skips. In an entry without `servedAt`, `Superseded` can also
-// mean a release that served.
+// Adds a note that names the releases which the rollback skips. The note must not claim that they
+// never got traffic, because a history entry without `servedAt` does not prove that.
 void noteSkippedReleases(const std::vector<api::ReleaseEntry>& history, SettingsRollback& out) {
     std::vector<std::string> skipped;
     for (const auto& entry : history) {
@@ -32,7 +32,7 @@ void noteSkippedReleases(const std::vector<api::ReleaseEntry>& history, Settings
     }
 }
 
-// Sets `field` of a program or of the spec to its value in the recorded settings `then`.
+// Sets `field` of `object` to its value in `then`, the settings of the release to return to.
 void restoreField(Json& object, const std::string& prefix, const std::string& field,
                   const Json& then) {
     auto value = then.value(prefix + field, Json());
@@ -47,7 +47,8 @@ void restoreField(Json& object, const std::string& prefix, const std::string& fi
     }
 }
 
-// Restores each direct member of `parent`, such as "workers[].", whose effect is in that range.
+// Restores the fields directly below the path `parent`, such as "workers[].", whose api::Effect is
+// between `least` and `most`. The effect says what changing the field causes, such as a release.
 void restoreMembers(Json& object, const std::string& prefix, std::string_view parent,
                     api::Effect least, api::Effect most, const Json& then) {
     for (const auto& field : api::declaredFields()) {
@@ -66,8 +67,8 @@ void restoreProgram(Json& program, const std::string& prefix, const std::vector<
         }
         const auto field = path.substr(prefix.size());
         restoreField(program, prefix, field, then);
-        // The current replica count stays, unless the worker is re-added or its kind of scaling
-        // changes.
+        // A rollback normally leaves replica counts (Effect::Count) as they are. It restores them
+        // only for a worker that is added back, or that changes how it scales.
         if (field == "name" || field == "queue" || field == "redis" || field == "singleton") {
             restoreMembers(program, prefix, "workers[].", api::Effect::Count, api::Effect::Count,
                            then);
@@ -75,8 +76,8 @@ void restoreProgram(Json& program, const std::string& prefix, const std::vector<
     }
 }
 
-// Restores `list`, which is "workers" or "jobs". Items are added or removed only if the record is
-// complete (plan::hasAllSettings).
+// Restores `list`, which is "workers" or "jobs". Items are added or removed only if the old
+// release's record `then` is complete. Version 0.3 of the operator recorded only some settings.
 void restorePrograms(Json& spec, const std::string& list, const std::vector<std::string>& paths,
                      const Json& then) {
     const bool complete = plan::hasAllSettings(then);
@@ -119,7 +120,8 @@ Json restoredSpec(Json spec, const Json& now, const Json& then) {
     restoreProgram(spec["web"], "web.", paths, then);
     restorePrograms(spec, "workers", paths, then);
     restorePrograms(spec, "jobs", paths, then);
-    // A newer `migration` would run with the old image, and hold the rollback if it failed.
+    // `migration` is rolled back too. Otherwise the newer migration command would run with the old
+    // image, and would block the rollback if it failed.
     if (!then.contains("migration.command")) {
         spec.erase("migration");
     } else if (spec.contains("migration")) {
@@ -129,8 +131,8 @@ Json restoredSpec(Json spec, const Json& now, const Json& then) {
     return spec;
 }
 
-// Adds a running data tier's databases, roles and queues back to `tier`. Parts that were added
-// later stay, because removing them could delete data.
+// Adds to `tier` the databases, roles and queues that only `running`, the same tier's spec in the
+// running release, has. Nothing is removed from `tier`, because that could delete data.
 void restorePartsOfTier(const Json& running, Json& tier) {
     for (const std::string list : {"databases", "roles", "queues"}) {
         for (const auto& item : base::arrayAt(running, "/" + list)) {
@@ -146,8 +148,9 @@ void restorePartsOfTier(const Json& running, Json& tier) {
     }
 }
 
-// Restores the data tiers of the release `then` that still run, because the release that drops them
-// is held or not rolled out yet.
+// A data tier that was removed from the spec keeps running until that change is rolled out. This
+// adds such a tier back to `spec` if the old release `then` had it. The tier's settings come from
+// `store`, the ControllerRevision that stores the releases.
 void restoreRunningTiers(const Json* store, const Json& then, Json& spec) {
     for (const auto& release : {plan::servingReleaseIn(store), plan::outgoingReleaseIn(store)}) {
         if (!release || !release->rawSpec) {
@@ -227,7 +230,8 @@ void noteWhatIsNotRestored(const Json& after, const Json& then, SettingsRollback
     }
 }
 
-// Adds the warnings about the schema and about downtime, and finds a migration that broke the release.
+// Adds notes on the database schema and on downtime. If the rollback undoes a release whose
+// migration breaks earlier releases, `out.brokenBy` is set to the undone release's number.
 void noteRisks(const api::ScalableApp& from, const api::ScalableApp& to, SettingsRollback& out) {
     bool migrated = false;
     for (const auto& entry : from.status.web->releases) {
@@ -237,7 +241,7 @@ void noteRisks(const api::ScalableApp& from, const api::ScalableApp& to, Setting
                                                                                   : out.brokenBy;
         }
     }
-    // Many programs migrate the schema at startup, so this note does not depend on `migration`.
+    // Many programs migrate the schema at startup, so the user is warned even if no migration ran.
     if (!migrated && (from.database || from.externalDatabase) && from.web.image != to.web.image) {
         out.notes.push_back(std::format("the database keeps its schema, also if {} has changed it",
                                         from.web.image));
@@ -280,7 +284,8 @@ base::Result<SettingsRollback> rollbackTo(const Json& app, const api::ScalableAp
         }
     }
     for (const std::string tier : {"database", "cache", "queue", "bucket"}) {
-        // A difference in a data tier alone does not make a different release.
+        // A restored data tier alone starts no release, so it counts as a change only if there are
+        // other changes.
         if (!out.changes.empty() && !base::sameJson(app.at("spec").value(tier, Json()),
                                                     restored.at("spec").value(tier, Json()))) {
             out.changes.push_back(tier + ": restored");
@@ -304,7 +309,7 @@ base::Result<SettingsRollback> planRollback(const Json& app,
     const auto& history = parsed->status.web->releases;
     const auto newestFirst = std::views::reverse(releases);
     for (const auto& release : newestFirst) {
-        // A release has no entry if the status was lost.
+        // `entry` is missing if the status was lost. The rollback may still choose that release.
         const auto entry = std::ranges::find(history, release.number, &api::ReleaseEntry::number);
         if (number == 0 ? entry != history.end() && !entry->isGood() : release.number != number) {
             continue;

@@ -9,18 +9,18 @@
 namespace cli {
 namespace {
 
-// PGTARGETSESSIONATTRS makes psql refuse a member that was demoted since it was chosen. No history
-// is kept, because statements can contain secrets and the pod is shared.
+// PGTARGETSESSIONATTRS makes psql fail if the chosen pod is no longer the primary. No history is
+// kept, because statements can contain secrets and the pod is shared.
 constexpr const char* kPsqlSettings =
     R"(export PGDATABASE="$APPLICATION_DATABASE" PGTARGETSESSIONATTRS=primary )"
     R"(PSQL_HISTORY=/dev/null; )";
 // The superuser gets a fixed search_path, or the application could shadow functions such as now().
 constexpr const char* kAsSuperuser = "export PGUSER=postgres PGOPTIONS='-c search_path=public'; ";
-// Makes queries fail, as they do for the application, on tables whose rows have moved to shards
-// (operator/patroni/shards/empty.py).
+// After sharding, the sharded tables in the database `app` are empty. This setting makes queries on
+// them fail, as they do for the application (operator/patroni/shards/empty.py).
 constexpr const char* kWithShardGuards =
     R"(export PGOPTIONS="$PGOPTIONS -c scalableapp.guards=on"; )";
-// The application's login is read from the binding's files, which a password rotation updates.
+// Reads the application's login from its mounted Secret, which stays current after a rotation.
 constexpr const char* kAsApplication = R"sh(export PGUSER="$(cat /bindings/database/username)" )sh"
                                        R"sh(PGPASSWORD="$(cat /bindings/database/password)"; )sh";
 

@@ -12,12 +12,12 @@ namespace cli {
 
 struct ClientFlags {
     std::string name;
-    Words words;                   // the arguments for the client
+    Words words;
     bool asApp = false;            // psql logs in as the application, not as the superuser
     int64_t cluster = 0;           // psql connects to this cluster of a sharded database
     std::optional<int64_t> shard;  // psql connects to this shard
     bool admin = false;            // redis-cli logs in as the administrator
-    std::string set;               // "cache" or "sessions"; defaults to the first that exists
+    std::string set;  // the Redis to use: "cache" or "sessions"; defaults to the first that exists
     int timeoutSeconds = kDefaultWaitSeconds;
 };
 

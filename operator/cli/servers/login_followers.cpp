@@ -36,8 +36,8 @@ std::string nameOf(const Json& pod) {
     return base::textAt(pod, "/metadata/name");
 }
 
-// Returns the rotation step that a pod has applied. The pooler's image has no `cat`, so Python is
-// used.
+// Returns the password rotation step that a pod has applied, by reading a file in the pod. The
+// connection pooler's image has no `cat`, so Python reads the file there.
 base::Result<std::string> stepIn(const Target& target, const FollowedSecret& secret,
                                  const Json& pod) {
     auto output = target.kubectl.capture(
@@ -67,7 +67,7 @@ std::string whyNot(const Target& target, const FollowedSecret& secret, const Jso
     if (!api::isReadyPod(pod)) {
         return nameOf(pod) + " is not ready: see `kubectl scalableapp status " + app.name + "`";
     }
-    // A server that has just started writes the file some seconds after it gets ready.
+    // Retry, because a new server may write the file that stepIn() reads seconds after it is ready.
     constexpr int kAttempts = 10;
     auto step = stepIn(target, secret, pod);
     for (int i = 1; !step && i < kAttempts && sleepUnlessInterrupted(std::chrono::seconds(1));
@@ -86,7 +86,8 @@ std::vector<FollowedSecret> followedSecrets(const api::ScalableApp& app, const s
     if (app.database && asked(plan::kDatabaseTier)) {
         out.push_back(followed(plan::databaseBindingName(app), plan::kDatabaseTier,
                                plan::kPostgresContainer, kOfBundle));
-        if (app.database->sharding) {  // selects the members of every cluster, but no backup pods
+        // With shards, this label selects the PostgreSQL pods of all clusters, but no backup pods.
+        if (app.database->sharding) {
             out.back().selector = plan::kPatroniLabel;
         }
         if (app.database->pooler) {

@@ -1,6 +1,6 @@
-// Finds the server pods that take their logins from a binding's Secret, and reads which rotation
-// step (rotation.h) they have applied. It runs a command in each pod, and must be called from the
-// main thread.
+// Finds the server pods that read the application's user and password from a mounted Secret, and
+// checks which step of a password rotation (rotation.h) each has applied. The check runs a command
+// in each pod, and must be called from the main thread.
 #pragma once
 
 #include <string>
@@ -15,7 +15,7 @@ struct FollowedSecret {
     std::string tier;
     std::string selector;  // the label selector for the server pods
     std::string container;
-    std::string file;  // the file in which a server records the step that it has applied
+    std::string file;  // the file in which a server records its current rotation step
     bool hasServers = true;
 };
 

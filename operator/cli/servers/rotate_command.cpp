@@ -58,8 +58,8 @@ class Rotation {
             });
     }
 
-    // Records the rotation before any Secret changes, so the operator never regenerates an old
-    // password.
+    // Records the rotation in a ConfigMap before any Secret changes. Without that record, the
+    // operator would recreate a deleted Secret with the original password.
     std::string record() const {
         return forEachSecret([](const Target& target, const FollowedSecret& secret) -> std::string {
             const auto tier = plan::rotatedWith(secret.tier);
@@ -126,8 +126,8 @@ class Rotation {
         return (*found)->json();
     }
 
-    // Returns the other region if it shares the Secret, or null. `region secret` copies only the
-    // Secrets of the database and the pooler.
+    // Returns the other region if it shares the Secret, or null. The regions share only the Secrets
+    // of the database and of its connection pooler.
     const Target* sharedWith(const Target& target, const FollowedSecret& secret) const {
         if (secret.tier != plan::kDatabaseTier && secret.tier != plan::kPoolerTier) {
             return nullptr;
@@ -188,8 +188,8 @@ class Rotation {
         }
     }
 
-    // Moves each Secret from step `from` to `to`, and waits for its servers. A Secret that an
-    // earlier run has taken further stays at its step.
+    // Moves each Secret from step `from` to step `to` (rotation.h), and waits until the servers
+    // have applied that step. A Secret that an interrupted run took past `from` is not changed.
     std::string advance(const std::string& from, const std::string& to) const {
         std::map<const FollowedSecret*, std::string> steps;
         auto failure =
@@ -207,8 +207,10 @@ class Rotation {
                     step = to;
                 }
                 refreshMounts(target, secret);
-                // Both regions' servers have the primary region's roles, so they cannot confirm two
-                // different steps. Such a Secret is waited for only in the last step.
+                // An interrupted run may have left this Secret finished in one region and at
+                // kSwitched in the other. Both regions share the database roles, so their servers
+                // can never match both Secrets. Do not wait for them until the last step (an empty
+                // `to`).
                 if (!to.empty() &&
                     (hasFinished || (step == kSwitched && rotationStep(copies->twin).empty()))) {
                     steps.erase(&secret);
@@ -236,8 +238,7 @@ class Rotation {
         });
     }
 
-    // Lists the pods that use the Secrets in the whole namespace, which includes the user's
-    // workloads.
+    // Lists all pods in the namespace that use the Secrets, including the user's own workloads.
     static base::Result<Pods> clients(const RotatedRegion& region) {
         const auto& target = *region.target;
         kube::ListOptions options;
@@ -284,7 +285,8 @@ class Rotation {
     std::chrono::steady_clock::time_point deadline_;
 };
 
-// Adds the Secret that a removed pooler left behind, since a new pooler would accept its password.
+// Adds the Secret that a removed connection pooler left behind. It has to be rotated too, or a
+// pooler that is added later would accept the old password.
 void addSecretOfFormerPooler(const Target& target, std::vector<FollowedSecret>& secrets) {
     auto app = target.app;
     if (!app.database || app.database->pooler) {

@@ -14,7 +14,7 @@ struct RotateFlags {
     std::string name;
     std::string tier;  // if empty, the database, the cache and the queue are all rotated
     int64_t timeoutSeconds = 900;
-    regions::RegionFlags peer = {};  // only the peer's context and namespace are used
+    regions::RegionFlags peer = {};  // the other region; only its context and namespace are used
 };
 
 // Blocks until the old passwords are refused. Returns the exit code.

@@ -28,8 +28,8 @@ base::Error unusable(const Json& secret, const std::string& why) {
     return {.message = "the Secret " + base::textAt(secret, "/metadata/name") + " " + why};
 }
 
-// Returns the Secret data for the step Adding. Redis allows several passwords for one user, but
-// PostgreSQL and RabbitMQ need a second user.
+// Returns the Secret data for the rotation's first step, which adds the new login. Redis allows
+// several passwords for one user, but PostgreSQL and RabbitMQ need a second user.
 base::Result<Json> adding(const Json& secret, const std::string& password) {
     const bool redis = valueOf(secret, "type") == "redis";
     const Login from{redis ? "default" : valueOf(secret, "username"), valueOf(secret, "password")};

@@ -1,10 +1,10 @@
-// The steps that a password rotation writes into a binding's Secret. The servers watch the mounted
-// Secret, and accept its login and those in its key `rotation`. The Secret holds the whole state,
-// so an interrupted rotation can resume.
+// The steps of a password rotation, as written into the Secret that holds the application's login.
+// The servers watch the Secret, and accept its `username` and `password` as well as the logins in
+// its key `rotation`. The Secret holds the whole state, so an interrupted rotation can resume.
 //
-//   Adding     `rotation` has the old and the new login
-//   Switched   `username`, `password` and the URIs have the new login too
-//   (no key)   only the new login is left
+//   step Adding     `rotation` has the old and the new login
+//   step Switched   `username`, `password` and the URIs have the new login too
+//   finished        `rotation` is removed, and only the new login is left
 #pragma once
 
 #include <string>
@@ -23,11 +23,13 @@ std::string rotationStep(const base::Json& secret);
 // Returns the new password of the rotation in progress, or an empty string if there is none.
 std::string nextPassword(const base::Json& secret);
 
-// Whether two regions' copies of a Secret have the same logins, at most one step apart.
+// Whether two regions' copies of a Secret have the same users and passwords. This also holds if one
+// region is a step further in the same rotation.
 bool canRotateTogether(const base::Json& one, const base::Json& other);
 
 // Returns the merge patch that moves the Secret to `step`, or ends the rotation if `step` is empty.
-// The patch fails if the Secret has changed. `password` is for kAdding, and appears in no error.
+// It fails if the Secret has changed since it was read. Only the step kAdding uses the new
+// `password`, which never appears in an error message.
 base::Result<base::Json> rotationPatch(const base::Json& secret, const std::string& step,
                                        const std::string& password);
 

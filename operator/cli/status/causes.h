@@ -8,7 +8,6 @@
 
 namespace cli {
 
-// Whether the condition is present and True.
 bool isTrue(const api::AppStatus& status, const std::string& type);
 
 // Returns why Ready is False. All fields are empty while Ready is True or missing.

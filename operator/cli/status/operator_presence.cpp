@@ -6,7 +6,7 @@
 namespace cli {
 namespace {
 
-// Whether an operator holds its Lease. One that runs outside the cluster has no Deployment.
+// Whether an operator holds the leader Lease. This also finds one that runs outside the cluster.
 bool operatorLeaseIsHeld(kube::Client& client, base::WallTime now) {
     const auto leases = client.list({"coordination.k8s.io", "v1", "leases", "Lease", true},
                                     {.fieldSelector = "metadata.name=scalableapp-operator"}, {});

@@ -13,12 +13,11 @@
 namespace cli {
 namespace {
 
-// How long the status may lag: enough for a reconcile, and for another operator replica to take
-// over.
+// How long the status may lag behind the pods: enough to elect a new operator leader and reconcile.
 constexpr std::chrono::seconds kLongestStatusLag{30};
 
-// Whether a pod has been unready since before `limit`. Terminating is not enough, because a
-// StatefulSet counts such a pod for as long as it is ready.
+// Whether a pod has been unready since before `limit`. A terminating pod counts as ready while its
+// Ready condition is True, as it does in a StatefulSet's status.
 bool wasUnreadyBefore(const base::Json& pod, base::WallTime limit) {
     const auto* ready = api::conditionOf(pod, "Ready");
     base::WallTime since;
@@ -49,7 +48,8 @@ std::string whyOutOfDate(const api::AppStatus& status, const std::vector<base::J
     std::vector<std::string> out;
     for (const auto& [tier, counts] : tiers) {
         const auto stored = reported[tier].ready.value_or(0);
-        // A missing pod alone proves nothing, because it may have been deleted just now.
+        // The status is out of date only if a pod has been unready for kLongestStatusLag. A lower
+        // count of ready pods alone proves nothing, because a pod may have been deleted just now.
         if (counts.longUnready > 0 && stored > counts.all - counts.longUnready) {
             out.push_back(std::format("{} has {}, not {}", tier, counts.ready, stored));
         }

@@ -1,4 +1,4 @@
-// Looks up the remedy for a condition's reason in the planner's table of failures and in its tiers.
+// Looks up the advice for a condition's reason in plan::failures() and in each tier's remedies.
 #pragma once
 
 #include <string>
@@ -12,8 +12,8 @@ struct Where {
     std::string namespace_;
     std::string app;
     std::string tier = {};        // empty if the problem is not about one tier
-    api::CauseStatus cause = {};  // from causes.h; more specific than the reason
-    std::string lastWords = {};   // the last output of the program that ended, if known
+    api::CauseStatus cause = {};  // the underlying cause, which is more specific than the reason
+    std::string lastWords = {};   // the last log lines of the crashed container, if known
     // A pod with this failure. If null, the suggested command covers all pods of the tier.
     const base::Json* pod = nullptr;
 };
@@ -26,8 +26,7 @@ std::string remedyFor(const std::string& reason, const Where& where);
 // selects the main container.
 bool hasEndedBefore(const base::Json& pod, const std::string& container);
 
-// Returns the `kubectl logs` arguments that show the container that ended: `POD -c CONTAINER
-// --previous`, without the parts that do not apply.
+// Returns the `kubectl logs` arguments for a crashed container: `POD [-c CONTAINER] [--previous]`.
 std::string logsOf(const base::Json& pod, const std::string& container);
 
 }  // namespace cli

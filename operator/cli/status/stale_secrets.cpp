@@ -31,7 +31,7 @@ std::set<std::string> secretsReadBy(const base::Json& pod) {
     return out;
 }
 
-// Returns when the Secret's data was last written. Only the field managers record such a time.
+// Returns when the Secret's data was last written. Only `managedFields` records that time.
 std::string lastWriteOf(const base::Json& secret) {
     auto out = base::textAt(secret, "/metadata/creationTimestamp");
     for (const auto& manager : base::arrayAt(secret, "/metadata/managedFields")) {
@@ -69,8 +69,7 @@ CheckedSecrets checkSecrets(kube::Client& client, const std::string& namespace_,
     CheckedSecrets out;
     const auto folder = "/api/v1/namespaces/" + namespace_ + "/secrets/";
     for (const auto& name : secretsInEnvironment(pods)) {
-        // The Secret is read as raw text, because the client drops `managedFields` from parsed
-        // objects.
+        // The Secret is read as raw text, because Client::get() drops `managedFields`.
         const auto text = client.getRaw(folder + name, {});
         const auto secret = base::parseJson(text ? *text : "");
         if (secret && hasChangedSinceStart(*secret, pods)) {

@@ -1,5 +1,6 @@
-// Finds Secrets that changed after a pod read them as variables. The operator sees that only with
-// the chart's `watchSecrets`, but `status` can check with the user's permissions.
+// Finds Secrets that changed after a pod read them as environment variables. The operator notices
+// such a change only if the Helm value `watchSecrets` is set, so the `status` command reads the
+// Secrets itself, with the user's permissions.
 #pragma once
 
 #include <set>
@@ -11,12 +12,12 @@
 
 namespace cli {
 
-// Returns the Secrets that web pods and workers read as variables. The kubelet updates mounted
-// ones.
+// Returns the Secrets that web pods and workers read as environment variables. Mounted Secrets are
+// left out, because the kubelet keeps them current.
 std::set<std::string> secretsInEnvironment(const std::vector<base::Json>& pods);
 
-// Whether the Secret changed after a pod that reads it started. Returns false for the operator's
-// own Secrets, which `rotate` changes once more after the rollout.
+// Whether the Secret changed after a pod that reads it started. Secrets that the operator generated
+// are ignored, because `rotate` changes them once more after it has restarted the pods.
 bool hasChangedSinceStart(const base::Json& secret, const std::vector<base::Json>& pods);
 
 // The names of the Secrets that have changed, and of those that the user may not read.
@@ -27,7 +28,7 @@ struct CheckedSecrets {
 CheckedSecrets checkSecrets(kube::Client& client, const std::string& namespace_,
                             const std::vector<base::Json>& pods);
 
-// Returns the text that follows "not checked" in a message about unreadable Secrets.
+// Returns the end of a "not checked ..." message, naming the Secrets that the user may not read.
 std::string uncheckedSecretsText(const std::vector<std::string>& forbidden);
 
 std::string changedSecretWarning(const std::string& secret, const kube::ObjectKey& app);

@@ -20,7 +20,6 @@
 namespace cli {
 namespace {
 
-// The timeout of a DNS lookup.
 constexpr std::chrono::seconds kDnsLookupTimeout{3};
 constexpr std::chrono::seconds kSecretsEvery{30};
 constexpr std::chrono::seconds kOperatorCheckEvery{10};
@@ -62,8 +61,7 @@ NameLookup lookUp(const std::string& host) {
     return out;
 }
 
-// Returns the last log lines of a program that ended. Empty if there are none or they are
-// unreadable.
+// Returns the last log lines of a crashed container, or "" if there are none or the read fails.
 std::string lastLines(kube::Client& client, const std::string& namespace_, const Program& program) {
     std::string target = "/api/v1/namespaces/" + namespace_ + "/pods/" + program.pod +
                          "/log?tailLines=5&limitBytes=4096";
@@ -117,7 +115,7 @@ kube::ApiResult<AppSnapshot> StatusReader::read() {
     if (auto program = failingProgram(status, evidence.pods)) {
         evidence.log = lastLines(client_, key_.namespace_, *program);
     }
-    // A watch checks the Secrets only rarely, because audit logs record each read of a Secret.
+    // `status --watch` checks the Secrets only rarely, because audit logs record each read of one.
     if (const auto now = std::chrono::steady_clock::now(); now >= nextSecretCheck_) {
         nextSecretCheck_ = now + kSecretsEvery;
         secrets_ = checkSecrets(client_, key_.namespace_, evidence.pods);

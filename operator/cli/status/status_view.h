@@ -24,14 +24,14 @@ struct PodRow {
     std::string createdAt;  // an RFC 3339 time
     int64_t restarts = 0;
     bool ready = false;
-    std::string image = {};  // the image of the first container
+    std::string image = {};  // the image of the main container
 };
 
 using plan::Hop;
 
 struct OperatorPresence {
     bool missing = false;
-    std::string remedy = {};      // a command that shows why the operator is missing
+    std::string remedy = {};      // a command with which the user can find the cause
     std::string notChecked = {};  // why the operator's presence could not be checked
 };
 
@@ -43,14 +43,14 @@ struct AppView {
     bool ready = false;
     std::string rootCause;     // empty if nothing has failed, or no status is reported yet
     std::string progress;      // describes a change in progress that needs no action
-    std::string lastWords;     // the last output of the failing program, if any
-    std::string whatToDo;      // the remedy for the root cause or the broken hop, if known
+    std::string lastWords;     // the last log lines of the crashing container, if any
+    std::string whatToDo;      // the remedy for `rootCause` or `firstBroken`, if known
     std::string rollback;      // the rollback command, if a new image fails while an old one serves
     std::string errors;        // the message of the condition `HighErrorRate`, if any
     std::string errorsRemedy;  // the remedy for `errors`, with a command
     std::string maintenance;   // the message of the condition `InMaintenance`, if any
     std::vector<Hop> path;
-    std::string firstBroken;  // the first failing hop of `path`; empty if all work
+    std::string firstBroken;  // the first failing tier on the request path; empty if all work
     std::vector<PodRow> pods;
     std::string notChecked;                          // what a missing permission left unchecked
     std::vector<std::string> warnings;               // lines of the form "TIER: MESSAGE"
@@ -73,7 +73,7 @@ struct Evidence {
     std::vector<base::Json> pods = {};
     std::map<std::string, std::string> zoneOfNode = {};
     std::optional<NameLookup> lookup = {};
-    std::string log = {};                          // the last log lines of failingProgram()
+    std::string log = {};                          // the crashing container's last log lines
     std::vector<std::string> changedSecrets = {};  // Secrets that changed after a pod read them
 };
 
@@ -89,8 +89,7 @@ std::optional<Program> failingProgram(const api::AppStatus& status,
 // Returns the host name to resolve. Empty if the application has no public host name.
 std::string publicName(const base::Json& app, const api::AppStatus& status);
 
-// Builds the view. `tiers` is in the order of plan::tiers(), which is the reverse of the request
-// path.
+// Builds the view. `tiers` must be in the reverse order of the request path, like plan::tiers().
 AppView viewOf(const base::Json& app, const Evidence& evidence,
                const std::vector<plan::Tier>& tiers = plan::tiers());
 

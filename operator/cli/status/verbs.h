@@ -1,4 +1,4 @@
-// Declares `status` and `tree`.
+// Declares the commands `status` and `tree`.
 #pragma once
 
 #include "cli/common/command_line.h"

@@ -17,7 +17,7 @@ struct PurgeFlags {
 
 struct PurgeProgress {
     bool done = false;
-    std::string text;  // for example "4 of 6 edges on epoch 5e8d..."
+    std::string text;  // the progress for display: how many edges have confirmed the purge
     std::string epoch;
     std::string edgesOnEpoch;
 };

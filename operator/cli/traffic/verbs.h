@@ -1,4 +1,4 @@
-// Declares `zone` and `purge`.
+// Declares the plugin's commands `zone` and `purge`.
 #pragma once
 
 #include "cli/common/command_line.h"

@@ -1,5 +1,5 @@
-"""A member's part in backups: the configuration that its archive_command reads, the server that the backup pod copies the data
-from, and a check that the archive keeps up."""
+"""The backup tasks of each PostgreSQL pod: it writes the configuration for archive_command, runs the pgBackRest server from which the
+backup pod copies the data, and checks that WAL archiving keeps up."""
 import contextlib
 import dataclasses
 import glob
@@ -14,8 +14,8 @@ from ..diverged_wal import position_of
 from . import backlog, catalog, pgbackrest, stores, wal_times
 
 CHECK_EVERY_SECONDS = 10
-# The time after which archiving counts as stalled. It exceeds the 60 s that PostgreSQL pauses after three failures. failed_count is no
-# help: it stays 0 while the repository hangs.
+# Archiving counts as stalled once a WAL segment has waited this long, which exceeds PostgreSQL's pause of 60 s after three failures.
+# pg_stat_archiver.failed_count is not used, because it stays 0 while the repository hangs.
 STALLED_SECONDS = 90
 WAL_POSITIONS = ("SELECT last_archived_wal, pg_current_wal_insert_lsn()::text, pg_current_wal_lsn()::text, "
                  "pg_walfile_name(pg_current_wal_lsn()) FROM pg_stat_archiver")
@@ -24,7 +24,7 @@ OTHER_INSTANCE = ("the database seems to be restored from a snapshot, so it does
 
 
 def idle_after(data: str, timeline: int, position: int) -> str | None:
-    """Returns the last finished segment if it is archived and no commit follows it. `position` is the end of the WAL."""
+    """Returns the last finished WAL segment if it is archived and no commit follows it, or else None. `position` is the WAL's end."""
     number, length = divmod(position, catalog.SEGMENT_BYTES)
     try:
         if length:
@@ -37,14 +37,16 @@ def idle_after(data: str, timeline: int, position: int) -> str | None:
 
 
 def archived(data: str) -> dict[str, Any]:
-    """Answers GET /archived. PostgreSQL archives in order, so the archive must have every segment up to `last`."""
+    """Answers GET /archived. `last` is the last archived WAL segment. PostgreSQL archives in order, so all earlier ones are archived
+    too."""
     now = int(time.time())
     try:
         with sql.superuser() as cursor:
             last, inserted, written, name = sql.rows(cursor, WAL_POSITIONS)[0]
     except psycopg2.Error:
         return {"last": None}
-    # With synchronous_commit off, an acknowledged commit may not be in the file yet.
+    # `idle` says that nothing was committed between the end of the segment `after` and the time `until`, so the archive can restore to that
+    # time. idle_after() reads only WAL files, so it is skipped while WAL in memory could still hold an asynchronous commit.
     is_written = position_of(inserted) <= wal_times.first_record_from(position := position_of(written), catalog.SEGMENT_BYTES)
     segment = idle_after(data, catalog.segment_of(name)[0], position) if is_written else None
     return {"last": last, **({"idle": {"after": segment, "until": now}} if segment else {})}
@@ -53,7 +55,7 @@ def archived(data: str) -> dict[str, Any]:
 class Archiver:
     def __init__(self, data: str) -> None:
         self._data = data
-        self._configuration = pgbackrest.Configuration("archive")  # named in operator/plan/database/settings.cpp
+        self._configuration = pgbackrest.Configuration("archive")  # archive_command names this configuration's file
         self._server_configuration = pgbackrest.Configuration("server")
         self._server = pgbackrest.Server(self._server_configuration)
         self._tag = contract.ArchiveTag()
@@ -64,7 +66,8 @@ class Archiver:
         self._server.reload()
 
     def follow(self, settings: contract.MemberSettings, is_primary: bool, instance: str | None = None) -> contract.ArchiveTag:
-        """Returns the tag for the operator and the backup pod. Its `id` names the repository that this primary archives to."""
+        """Applies the backup settings, and returns the archiving state that is published as a Patroni tag. The tag's `id` names the
+        repository that this primary archives to."""
         if settings.backup_server:
             self._server_configuration.write(pgbackrest.server_options())
             self._server.start()
@@ -82,7 +85,7 @@ class Archiver:
             return self._tag if instance is None else self._refuse(is_primary)
         try:
             options = stores.repository_options(repository)
-            # Half as many processes as a backup has, because they run beside the clients all the time.
+            # Archiving gets half as many processes as a backup, because it competes with the database's clients all the time.
             self._configuration.write({**options, "archive-async": "y", "process-max": str(max(pgbackrest.PROCESSES // 2, 1)),
                                        "pg1-path": self._data, "pg1-socket-path": paths.SOCKETS})
         except pgbackrest.Problem as problem:
@@ -96,8 +99,8 @@ class Archiver:
         return self._tag
 
     def _refuse(self, is_primary: bool) -> contract.ArchiveTag:
-        """Stops archiving by removing the configuration, so archive_command fails and the WAL waits. A new timeline from an older snapshot
-        would hide the original's later WAL from every restore."""
+        """Makes archive_command fail, by removing its configuration. This is for a database that was restored from a snapshot. If it
+        archived its new timeline, every restore would follow that timeline and miss the original database's later WAL."""
         with contextlib.suppress(FileNotFoundError):
             os.remove(self._configuration.path)
         self._tag = dataclasses.replace(self._backlog(), error=OTHER_INSTANCE) if is_primary else contract.ArchiveTag()
@@ -125,8 +128,8 @@ class Archiver:
         return dataclasses.replace(stalled, id=repository, error=None if stalled.stalled_since is None else self._last_error())
 
     def _push_history(self) -> None:
-        """Archives the newest history file. PostgreSQL does so only at a promotion, which may have been before archiving began. Without the
-        file, a restore into the same repository would reuse this timeline's number."""
+        """Archives the newest timeline history file. PostgreSQL archives it only at a promotion, which may have happened before archiving
+        was turned on. Without the file, a database restored from this repository would reuse this timeline's number."""
         for history in sorted(glob.glob(os.path.join(self._data, "pg_wal", "*.history")))[-1:]:
             self._configuration.run("archive-push", "--no-archive-async", history, timeout=30)
 

@@ -1,4 +1,4 @@
-"""Measures the WAL that waits to be archived and the room left for it, and discards it for `whenStalled: KeepServing`."""
+"""Measures the unarchived WAL and the room left for more. With `whenStalled: KeepServing`, this WAL is discarded when room runs out."""
 import contextlib
 import dataclasses
 import glob
@@ -10,16 +10,16 @@ import time
 from .. import data_directory, sql
 
 SEGMENT_BYTES = 16 << 20
-LEAST_LIMIT_BYTES = 4 * SEGMENT_BYTES  # a healthy archive is never that far behind
+LEAST_LIMIT_BYTES = 4 * SEGMENT_BYTES  # the lowest limit on unarchived WAL; a healthy archive is never that far behind
 LEAST_RESERVE_BYTES, MOST_RESERVE_BYTES = 128 << 20, 4 << 30
-DISCARDED = ".wal-discarded"  # appended to the data directory's path; this file's modification time is that of the last discard
+DISCARDED = ".wal-discarded"  # the suffix of a file beside the data directory, whose mtime is the last time that WAL was discarded
 
 logger = logging.getLogger(__name__)
 
 
 @dataclasses.dataclass(frozen=True)
 class Backlog:
-    markers: list[str]  # PostgreSQL's file for each waiting segment
+    markers: list[str]  # the `.ready` file of each WAL segment that waits to be archived
     since: float | None  # when the oldest waiting segment was completed
     free_bytes: int
 
@@ -28,25 +28,28 @@ class Backlog:
         return len(self.markers) * SEGMENT_BYTES
 
     def room(self, most_bytes: int | None) -> int:
-        """Returns how many more bytes may wait. A limit is capped at half of the space, as the data and checkpoints need the rest."""
+        """Returns how many more bytes of unarchived WAL fit within the limit `most_bytes`. That limit is capped at half of (free space +
+        unarchived WAL), because data and checkpoints need the rest."""
         if most_bytes is None:
             return self.free_bytes
         return max(min(most_bytes, (self.bytes + self.free_bytes) // 2), LEAST_LIMIT_BYTES) - self.bytes
 
     def minutes_left(self, most_bytes: int | None, reserve: int = 0) -> int:
-        """Estimates the minutes until the room is used up. Rounding down to a power of two keeps the pod's annotation stable."""
+        """Estimates the minutes until no more WAL fits. The result is rounded down to a power of two, so its published value rarely
+        changes."""
         waited = max(time.time() - (self.since or 0), 1)
         room = self.room(most_bytes) - (min(reserve, (self.bytes + self.free_bytes) // 2) if most_bytes is None else 0)
         return 1 << int(max(room, 0) / max(self.bytes, 1) * waited / 60).bit_length() >> 1
 
 
 def reserve_of(volume: str) -> int:
-    """The room that `KeepWAL` leaves free: a tenth of the volume."""
+    """Returns the bytes that `whenStalled: KeepWAL` keeps free: a tenth of the volume, within fixed bounds."""
     return min(max(shutil.disk_usage(volume).total // 10, LEAST_RESERVE_BYTES), MOST_RESERVE_BYTES)
 
 
 def recycled_bytes(data: str) -> int:
-    """Returns the size of the files that PostgreSQL has prepared for its next segments. Only they and the current one lack a marker."""
+    """Returns the size of the WAL files that PostgreSQL keeps for future use: all that are newer than the newest entry in archive_status,
+    except the one that is being written."""
     wal = os.path.join(data, "pg_wal")
     marked = {name[:24] for name in os.listdir(os.path.join(wal, "archive_status"))}
     newest = max(marked, default="")
@@ -63,8 +66,8 @@ def measure(data: str) -> Backlog:
 
 
 def discard(data: str, backlog: Backlog) -> None:
-    """Marks the segments as archived. pgBackRest's own limit acts only when PostgreSQL calls it, once a minute after failures, and
-    not at all without its Secrets."""
+    """Marks the waiting WAL segments as archived, so that PostgreSQL deletes them. pgBackRest's own queue limit is not enough: it applies
+    only when archive_command runs, which is once a minute after failures, and never if pgBackRest's Secrets are missing."""
     logger.error("discarding %d MiB of WAL that could not be archived, as `whenStalled` asks", backlog.bytes >> 20)
     data_directory.create_marker(data + DISCARDED)
     for marker in backlog.markers:

@@ -1,5 +1,5 @@
-"""Lists a repository's backups. pgBackRest's `info` and `verify` report "ok" for an archive that lacks a WAL segment, and PostgreSQL ends a
-recovery there without an error, so this follows each backup through the timelines to the end of the archive."""
+"""Lists a repository's backups, and checks that the WAL after each one is complete. pgBackRest's `info` and `verify` report "ok" even if a
+WAL segment is missing, and PostgreSQL would silently end a recovery at that gap."""
 import dataclasses
 import datetime
 import enum
@@ -16,20 +16,20 @@ from . import pgbackrest, wal_times
 
 SEGMENT_BYTES = 16 << 20
 SEGMENTS_PER_LOG = 256
-NO_STANZA = 1  # status codes of `info`
+NO_STANZA = 1  # this and the next two are status codes of `pgbackrest info`
 NO_BACKUP = 2
 NO_STANZA_DATA = 3
 # The names of the annotations on a backup.
 LINEAGE = "lineage"
-MEMBER = "member"  # the member that the backup was copied from
-CHECKED = "checked"  # MEMBER@SECONDS,…: when earlier full backups, which may have expired, found those members sound
-IDLE = "idle"  # SEGMENT@SECONDS: the primary had committed nothing after that segment until then
-SEGMENTS_TO_LAST_COMMIT = 8  # the number of segments to search even if a checkpoint has already dated the WAL
+MEMBER = "member"  # the PostgreSQL pod that the backup was copied from
+CHECKED = "checked"  # "POD@UNIX_TIME,…": when each pod last had a full backup without damaged pages, even if it has since expired
+IDLE = "idle"  # "SEGMENT@UNIX_TIME": the primary committed nothing between the end of that WAL segment and that time
+SEGMENTS_TO_LAST_COMMIT = 8  # the search for the last commit reads at least this many WAL segments before it gives up
 UPLOAD_SECONDS = 2
 SEGMENT = re.compile(r"[0-9A-F]{24}")
 SEGMENT_FILE = re.compile(r"([0-9A-F]{24})-[0-9a-f]{40}(\.zst)?")
 
-Segment = tuple[int, int]  # timeline and number
+Segment = tuple[int, int]  # a WAL segment's timeline and number
 
 logger = logging.getLogger(__name__)
 
@@ -67,20 +67,20 @@ class Backup:
     stored_bytes: int
     first: Segment
     stop_position: int
-    is_current: bool = True  # false: the database has been recreated or upgraded since
-    database: int = 1  # pgBackRest's ID, which rises whenever the database is recreated or upgraded
+    is_current: bool = True  # false if the database was recreated or upgraded after this backup
+    database: int = 1  # pgBackRest's ID of the database, which rises whenever the database is recreated or upgraded
     lineage: int = 1  # like `database`, but unchanged by major upgrades
-    member: str = ""  # empty in the backups of earlier releases
+    member: str = ""  # the pod that the backup was copied from; empty if an older operator version took the backup
     has_damaged_pages: bool = False
-    checked_before: dict[str, int] = dataclasses.field(default_factory=dict)  # see CHECKED
+    checked_before: dict[str, int] = dataclasses.field(default_factory=dict)  # when each pod last had an undamaged full backup
     # The remaining fields are derived from the WAL archive.
-    latest: float = 0  # the WAL has every commit acknowledged until this time; 0 if the backup is incomplete
-    last_commit_at: float = 0  # 0 if there is no commit near the end of the backup's WAL
-    unchanged_since: float = 0  # a time before `earliest` after which the backup itself has no commit; 0 if unknown
-    uploaded_at: int = 0  # the upload time of the last segment, which may be hours later than its contents
+    latest: float = 0  # the latest moment that this backup can restore; 0 if the backup is incomplete
+    last_commit_at: float = 0  # the time of the last commit in the WAL; 0 if none was found near its end
+    unchanged_since: float = 0  # nothing was committed between this time and the end of the backup; 0 if unknown
+    uploaded_at: int = 0  # when the last WAL segment was uploaded, which may be hours after it was written
     last: Segment = (0, 0)
-    missing: str = ""  # the first missing file, if this backup's WAL ends before the archive does
-    hole: Segment | None = None  # the missing file, if it is a segment of the newest timeline that may still be uploading
+    missing: str = ""  # the first WAL file that the archive lacks after this backup; empty if there is no gap
+    hole: Segment | None = None  # `missing` as a segment, if it is on the newest timeline, where it may still be uploading
 
     @property
     def state(self) -> State:
@@ -89,14 +89,15 @@ class Backup:
 
 @dataclasses.dataclass(frozen=True)
 class Stored:
-    """A segment in the repository. All fields are 0 if it has expired meanwhile or cannot be read."""
+    """The upload time and the commit times of an archived WAL segment. All are 0 if the segment has expired or cannot be read."""
     uploaded_at: int = 0
     times: wal_times.Times = wal_times.Times()
 
 
 def in_effect(ends: dict[int, int]) -> dict[int, int]:
-    """Returns where each ancestor timeline really ended. After a restore to a moment before a failover, the history still lists that
-    failover although the new timeline forked earlier, so no ancestor may reach past a later entry."""
+    """Returns the WAL position at which each ancestor timeline really ended. After a restore to a moment before a failover, the history
+    file still lists that failover, although the new timeline forked earlier. Each end is therefore capped at the ends of later
+    timelines."""
     return {ancestor: min(end for later, end in ends.items() if later >= ancestor) for ancestor in ends}
 
 
@@ -109,16 +110,17 @@ class Run:
 
 
 class Archive:
-    """The WAL of one cluster, as runs, because it may have millions of segments."""
+    """The archived WAL of one cluster. It is stored as ranges of segments (Run), because there may be millions of segments."""
 
     def __init__(self, segments: Iterable[Segment], histories: dict[int, dict[int, int]],
                  stored: Callable[[Segment], Stored] = lambda _: Stored(), idle_until: dict[Segment, int] | None = None) -> None:
-        """`segments` must be in ascending order. `histories` says where each timeline's ancestors ended. For `idle_until`, see IDLE."""
+        """`segments` must be in ascending order. `histories` says where each timeline's ancestors ended. `idle_until[segment]` is a time:
+        nothing was committed between the end of that segment and that time."""
         self._stored = functools.cache(stored)
         self._idle_until = idle_until or {}
         self._reached: set[Segment] = set()
         self.histories = {timeline: in_effect(ends) for timeline, ends in histories.items()}
-        # Runs are split at forks, so that a recovery reads each of them entirely or not at all.
+        # A range of segments is split where a timeline forks, so that a recovery reads each range entirely or not at all.
         forks = {end // SEGMENT_BYTES for ends in self.histories.values() for end in ends.values()}
         self.runs: list[Run] = []
         for timeline, number in segments:
@@ -130,13 +132,17 @@ class Archive:
         self.ends = {run.timeline: run.last for run in self.runs}
 
     def segment_on(self, timeline: int, number: int) -> Segment:
-        """Returns the segment that a recovery to `timeline` reads. The segment in which a timeline begins comes from that timeline."""
+        """Returns the WAL segment with this number that a recovery to `timeline` reads. If a timeline forked within that segment, both
+        timelines have a file for it, and the newer one is read."""
         ancestors = sorted(self.histories.get(timeline, {}).items())
         return next((ancestor for ancestor, end in ancestors if number < end // SEGMENT_BYTES), timeline), number
 
     def _times_until(self, backup: Backup, timeline: int, last: int) -> wal_times.Times:
-        """Returns the times of the WAL that ends with segment `last`. The last commit may be thousands of segments back. But a checkpoint's
-        time is later than every commit before the previous checkpoint, so the search can stop there."""
+        """Searches the WAL backwards from segment `last` for the time of the last commit, and for the newest timestamp of any kind.
+
+        On an idle database, the last commit may be thousands of segments back. The search therefore gives up once it has passed
+        SEGMENTS_TO_LAST_COMMIT segments and two checkpoints (`dated`). It cannot miss a newer timestamp, because every commit before the
+        older checkpoint is earlier than the newer checkpoint's timestamp."""
         latest, dated = 0.0, 0
         for number in range(last, max(backup.first[1] - SEGMENTS_TO_LAST_COMMIT, 0), -1):
             stored = self._stored(self.segment_on(timeline, number))
@@ -148,14 +154,14 @@ class Archive:
         return wal_times.Times(latest=latest)
 
     def _date(self, backup: Backup, timeline: int) -> None:
-        """Sets the backup's times from the contents of its last segments. Upload times prove nothing, because the archive may be behind.
-        pgBackRest copies nothing before the next whole second, so the backup's own WAL has every commit until then."""
+        """Sets the latest time that the backup can restore, from the timestamps in its last WAL segments. Upload times are not used,
+        because archiving may lag. The time is at least `started` + 1, because pgBackRest begins to copy only at the next whole second."""
         times = self._times_until(backup, timeline, backup.last[1])
         idle = [until for segment, until in self._idle_until.items()
                 if segment[1] <= backup.last[1] and self.segment_on(timeline, segment[1]) == segment]
         backup.latest, backup.last_commit_at = max(times.latest, backup.started + 1, *idle), times.last_commit
         backup.uploaded_at = self._stored(backup.last).uploaded_at
-        if backup.last not in self._reached:  # if an earlier backup reaches the same segment, that backup restores those moments
+        if backup.last not in self._reached:  # only the oldest of the backups whose WAL ends in this segment gets `unchanged_since`
             self._reached.add(backup.last)
             if own := self._times_until(backup, timeline, (backup.stop_position - 1) // SEGMENT_BYTES).latest:
                 backup.unchanged_since = max(own, backup.started + 1)
@@ -181,8 +187,8 @@ class Archive:
 
 
 def segments_in(configuration: pgbackrest.Configuration, folder: str) -> Iterator[Segment]:
-    """Yields the archived segments. The listing is text, because pgBackRest keeps all JSON entries in memory. pgBackRest ends a listing
-    without an error when its reader pauses for io-timeout, so only the stream's own deadline applies."""
+    """Yields the archived WAL segments. The listing is requested as text, because pgBackRest would hold all of a JSON listing in memory.
+    io-timeout is very high, because pgBackRest silently cuts the listing short if the caller stops reading for that long."""
     for path in configuration.stream("repo-ls", "--recurse", "--sort=asc", "--io-timeout=3600", folder, separator="\n"):
         if found := SEGMENT_FILE.fullmatch(path.partition("/")[2]):
             yield segment_of(found[1])
@@ -190,7 +196,7 @@ def segments_in(configuration: pgbackrest.Configuration, folder: str) -> Iterato
 
 @functools.lru_cache(maxsize=8192)
 def times_of(configuration: pgbackrest.Configuration, path: str) -> wal_times.Times:
-    """Returns a segment's times. The path contains the checksum of the contents. A damaged file has no times; a recovery reports it."""
+    """Returns the timestamps in a WAL segment, or zeros if it is damaged. Caching is safe, because `path` has the contents' checksum."""
     position = segment_of(path.rpartition("/")[2])[1] * SEGMENT_BYTES
     return wal_times.times_in(configuration.read_file(path), position)
 
@@ -232,7 +238,7 @@ def ends_in(history: str) -> dict[int, int]:
 def read_archive(configuration: pgbackrest.Configuration, name: str, idle_until: dict[Segment, int]) -> Archive:
     folder = f"archive/{pgbackrest.STANZA}/{name}"
     histories = {int(path[:8], 16): path for path in configuration.run("repo-ls", r"--filter=^[0-9A-F]{8}\.history$", folder).split()}
-    # Each history file includes the earlier ones, so many failovers cost only one request.
+    # A history file also lists all ancestors of its timeline, so reading the newest first saves the downloads of the older ones.
     read: dict[int, dict[int, int]] = {}
     for timeline in sorted(histories, reverse=True):
         if timeline not in read:
@@ -242,7 +248,8 @@ def read_archive(configuration: pgbackrest.Configuration, name: str, idle_until:
 
 
 def lineage_of(item: dict[str, Any], version: str, before: list[Backup]) -> int:
-    """Returns a backup's lineage. Earlier releases recorded none, and let the backups from before a major upgrade expire."""
+    """Returns the ID that a database's backups share across major upgrades. Older operator versions did not record this ID, so for their
+    backups it is inferred from the previous backup."""
     if noted := str(item.get("annotation", {}).get(LINEAGE, "")):
         return int(noted)
     continues = before and (before[-1].database == item["database"]["id"] or before[-1].version != version)
@@ -250,7 +257,7 @@ def lineage_of(item: dict[str, Any], version: str, before: list[Backup]) -> int:
 
 
 def read_stanza(configuration: pgbackrest.Configuration, *options: str) -> Any:
-    stanza = json.loads(configuration.run("info", "--output=json", *options), strict=False)[0]  # a message may quote binary data
+    stanza = json.loads(configuration.run("info", "--output=json", *options), strict=False)[0]  # not strict: messages may quote binary data
     status = stanza["repo"][0]["status"]
     if status["code"] not in (0, NO_STANZA, NO_BACKUP, NO_STANZA_DATA):
         raise configuration.problem(status["message"])
@@ -280,15 +287,16 @@ def read_once(configuration: pgbackrest.Configuration) -> list[Backup]:
 
 
 def is_being_sent(hole: Segment | None, archived: Segment | None) -> bool:
-    """Whether the missing segment may still be uploading. The archive has, or once had, every segment up to `archived`."""
+    """Whether the missing WAL segment `hole` may still be uploading, because it is newer than `archived`, the last one known to be
+    archived."""
     return bool(hole and archived and hole[0] == archived[0] and hole > archived)
 
 
 def read(configuration: pgbackrest.Configuration, archived: Segment | None = None) -> list[Backup]:
-    """Returns the backups, oldest first. `archived` is the primary's last archived segment from before the listing.
+    """Returns the backups, oldest first. `archived` is the last WAL segment that the primary had archived before this call.
 
-    A listing is no snapshot, and parallel uploads leave holes that close again. A hole is therefore only the end of the archive if the
-    primary has not finished that segment, or if a second listing has a later hole."""
+    Segments are uploaded in parallel, so a listing can show a gap that soon closes. A gap is not reported as missing WAL if the primary has
+    not finished archiving that segment, or if the gap has moved forward in a second listing."""
     backups = read_once(configuration)
     if not backups or not backups[-1].missing:
         return backups

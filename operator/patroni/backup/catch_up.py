@@ -1,7 +1,7 @@
-"""Gives a standby the WAL that the primary has removed, from the archive, because a clone of a large database takes hours.
+"""Copies WAL from the archive to a lagging standby if the primary has already removed that WAL. Cloning the standby could take hours.
 
-The segments go into pg_wal, where a standby looks whenever it cannot stream. A restore_command would also run before each attempt to
-stream and during a promotion, so a repository that hangs would delay a failover."""
+The segments go into pg_wal, where a standby looks whenever it cannot stream. restore_command is not used, because it also runs before each
+attempt to stream and during a promotion, so a backup repository that hangs would delay a failover."""
 import contextlib
 import glob
 import logging
@@ -15,13 +15,14 @@ from . import catalog, pgbackrest
 
 SEGMENTS_AHEAD = 8
 PAUSE_SECONDS = 0.5
-INCOMING = ".segment"  # suffix of the data directory's path
+INCOMING = ".segment"  # a segment is first downloaded to the data directory's path plus this suffix
 
 logger = logging.getLogger(__name__)
 
 
 def segment_at(data: str, timeline: int, number: int) -> catalog.Segment:
-    """Returns the segment that the standby needs. A standby gets the primary's history file even when it cannot stream."""
+    """Returns the WAL segment with this number. Its timeline is looked up in the newest history file in pg_wal. That file is up to date,
+    because a standby fetches history files even when it cannot stream."""
     histories = {}
     for path in sorted(glob.glob(os.path.join(glob.escape(data), "pg_wal", "*.history")))[-1:]:
         timeline = int(os.path.basename(path)[:8], 16)
@@ -61,7 +62,7 @@ def feed(server: Any, primary: dict[str, Any], timeline: int) -> None:
                 data_directory.sync(os.path.join(data, "pg_wal"))
                 data_directory.create_marker(os.path.join(data, "pg_wal", "archive_status", name + ".done"))
                 number += 1
-    except Exception as error:  # Patroni has exceptions of its own for a server that has stopped
+    except Exception as error:  # this broad, because Patroni raises its own exception types if the server has stopped
         logger.warning("no more WAL is read from the archive: %s", str(error) or "it lacks the next segment")
     finally:
         with contextlib.suppress(FileNotFoundError):

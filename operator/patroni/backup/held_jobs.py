@@ -1,8 +1,8 @@
-"""Keeps the subscriptions and pg_cron jobs of restored data from acting beside the original, until the application takes its place.
+"""Disables the subscriptions and pg_cron jobs of a restored database until it replaces the original, so that they do not run twice.
 
-A restore switches them off before any worker can start, and lists them in a table of the database `postgres`. That list is part of the
-data, so it survives a failover and another restore, and what the user had switched off stays off. The catalog of subscriptions is
-changed directly, because DDL would fire the application's event triggers."""
+A restore disables them before they can start, and lists them in a table of the database `postgres`. Only the listed ones are enabled later,
+so those that the user had disabled stay disabled. The table survives a failover and another restore. pg_subscription is updated directly,
+because ALTER SUBSCRIPTION would fire the application's event triggers."""
 import collections
 import logging
 import os
@@ -20,13 +20,13 @@ logger = logging.getLogger(__name__)
 
 
 def hold() -> None:
-    """Disables subscriptions and jobs and records them. It runs in the recovery's private server, which starts neither."""
+    """Disables the subscriptions and pg_cron jobs, and lists them in TABLE. It runs during the restore, before any of them has started."""
     with recovery.superuser() as cursor:
         sql.reserve_public_schema(cursor)
-        if os.environ.get(detach.IS_COPY):  # a copy never takes its source's place, also if that source was held
+        if os.environ.get(detach.IS_COPY):  # a staging copy never replaces its source, so nothing may be enabled later
             cursor.execute(f"DROP TABLE IF EXISTS public.{TABLE}")
             return
-        # The mover's subscriptions have no password, and the mover removes them itself.
+        # Subscriptions named scalableapp_* are skipped. They belong to a shard move, have no password, and are dropped by the shard mover.
         held = sql.rows(cursor, "UPDATE pg_subscription SET subenabled = false FROM pg_database d WHERE d.oid = subdbid AND subenabled "
                                 "AND subname !~ '^scalableapp_' RETURNING datname, %s, subname", SUBSCRIPTION)
         for database in collation.databases(cursor):
@@ -40,12 +40,12 @@ def hold() -> None:
 
 
 def listed(cursor: Any) -> list[tuple[str, str, str]]:
-    """Returns the database, the kind and the name or ID of everything that is held."""
+    """Returns the database, the kind and the name or ID of each subscription and job that hold() has disabled."""
     return sql.rows(cursor, f"SELECT DISTINCT * FROM public.{TABLE} ORDER BY 1, 2, 3") if sql.has_own_table(cursor, TABLE) else []
 
 
 def release(cursor: Any) -> None:
-    """Enables the held subscriptions and jobs, except those that the user has dropped. It can be repeated after an interruption."""
+    """Enables the subscriptions and jobs that hold() disabled, unless the user has dropped them. It is safe to repeat."""
     databases = collation.databases(cursor)
     for database, kind, name in listed(cursor):
         if kind == SUBSCRIPTION:
@@ -55,7 +55,7 @@ def release(cursor: Any) -> None:
             with sql.superuser(database) as inside:
                 if sql.rows(inside, detach.HAS_CRON):
                     inside.execute("UPDATE cron.job SET active = true WHERE jobid = %s", (name,))
-    cursor.execute("SELECT pg_reload_conf()")  # wakes the launcher of subscriptions, which otherwise looks every three minutes
+    cursor.execute("SELECT pg_reload_conf()")  # wakes the logical replication launcher, which otherwise checks every three minutes
     cursor.execute(f"DROP TABLE public.{TABLE}")
     logger.info("started the subscriptions and pg_cron jobs of the restored data")
 
@@ -68,10 +68,12 @@ def in_words(held: list[tuple[str, str, str]]) -> tuple[str, ...]:
 
 
 class Hold:
-    """The member's duty for held jobs. Only a restore adds to the table, so a primary reads it once."""
+    """Reports the subscriptions and pg_cron jobs that a restore has disabled, and enables them once `is_wanted` (whether they should stay
+    disabled) is false. The restore lists them in the table `scalableapp_held` (TABLE). A primary caches that list, because only a restore
+    adds rows to it."""
 
     def __init__(self) -> None:
-        self.tag: tuple[str, ...] | None = None  # None: not read yet
+        self.tag: tuple[str, ...] | None = None  # describes what is disabled, for a Patroni tag; None until the table is read
 
     def follow(self, is_wanted: bool, is_primary: bool) -> None:
         if not is_primary:

@@ -1,10 +1,9 @@
-"""Archives the WAL that a primary had not archived when it stopped or crashed, so that no start, switchover or rewind waits for the
-archive. A standby archives nothing, and a rewind or its next restartpoint would delete those segments. They therefore wait beside the
-data directory.
+"""Archives leftover WAL: the segments that a primary had not archived when it stopped or crashed. This happens in the background, so that
+no start, switchover or rewind waits for the archive.
 
-A segment that pg_wal still needs is kept as a hard link, which takes no time and no room. But pg_rewind rewrites in place the files that
-its source has, and PostgreSQL recycles segments in place, so each link becomes a copy before that can happen. If there is no room for a
-copy, recycling is turned off."""
+A former primary would delete those segments as a standby, so they are first saved in a folder beside the data directory. They are saved as
+hard links, which take no time and no room. But pg_rewind and PostgreSQL's WAL recycling overwrite files in place, so each link is replaced
+by a copy before that can happen. If there is no room for a copy, recycling is turned off."""
 import concurrent.futures
 import contextlib
 import glob
@@ -28,12 +27,12 @@ from . import backlog, pgbackrest, stores
 
 FOLDER = "unarchived-wal"
 RETRY_SECONDS = 3
-ADVANCING_SECONDS = 90  # after so long without progress, the backup pod closes the gap with a full backup
-KEPT_SECONDS = 3600  # after so long without progress, a scale-down removes this member
+ADVANCING_SECONDS = 90  # if no leftover WAL is archived for this long, the backup pod covers the archive's gap with a full backup
+KEPT_SECONDS = 3600  # if no leftover WAL is archived for this long, a scale-down may remove this pod with its WAL
 DUPLICATE = 45  # pgBackRest's exit code if the archive has other WAL under that name
-LEAST_FREE_BYTES = 64 << 20  # with `KeepServing`, a standby discards segments to keep this much space free
+LEAST_FREE_BYTES = 64 << 20  # with `whenStalled: KeepServing`, a standby discards unarchived WAL to keep this much space free
 UNABLE_TO_FOLLOW_SECONDS = 20
-ROOM_POLL_SECONDS = 0.05  # short, because a clone fills the remaining space quickly
+ROOM_POLL_SECONDS = 0.05  # how often free space is checked; short, because a clone fills the volume quickly
 STATES_OF_A_PRIMARY = ("shut down", "shutting down", "in production", "in crash recovery")
 REDO_FILE = "Latest checkpoint's REDO WAL file"
 SEGMENT = "?" * 24
@@ -42,7 +41,8 @@ logger = logging.getLogger(__name__)
 
 
 def is_pushing(configuration: pgbackrest.Configuration) -> bool:
-    """Whether an archive-push still runs. It can outlive PostgreSQL, and two uploads of one segment would share a temporary file."""
+    """Whether a pgBackRest archive-push is running, perhaps from a PostgreSQL that has since stopped. No upload may start meanwhile,
+    because two uploads of one segment would write to the same temporary file."""
     commands = (" ".join(process.info["cmdline"] or ()) for process in psutil.process_iter(["cmdline"]))
     return any("archive-push" in command and configuration.path in command for command in commands)
 
@@ -73,7 +73,7 @@ def remove(*paths: str) -> None:
 
 
 def wal_of_source(address: dict[str, Any]) -> set[str]:
-    """Lists the rewind source's pg_wal. If the source does not answer, pg_rewind will fail too, and Patroni handles that."""
+    """Returns the file names in pg_wal of the server to rewind from, or an empty set if it is down. pg_rewind then fails anyway."""
     with contextlib.suppress(psycopg2.Error), contextlib.closing(psycopg2.connect(**{**address, "connect_timeout": 10})) as connection:
         return {name for name, in sql.rows(connection.cursor(), "SELECT pg_catalog.pg_ls_dir('pg_wal', true, false)")}
     return set()
@@ -88,12 +88,12 @@ class Leftover:
     def __init__(self, data: str) -> None:
         self._data, self._wal = data, os.path.join(data, "pg_wal")
         self._folder = os.path.join(os.path.dirname(data), FOLDER)
-        self._configuration = pgbackrest.Configuration("archive")  # archiver.py writes it
+        self._configuration = pgbackrest.Configuration("archive")
         self._advanced_at = time.monotonic()
         self._next_attempt = 0.0
         self._is_rewinding = False
         self._pushed_histories: set[str] = set()
-        self._linked: list[str] = []  # the kept segments that had to stay links when the server started
+        self._linked: list[str] = []  # the saved WAL segments that were still hard links into pg_wal when the server started
         self._keeps_serving = False
         self._streamed_at = time.monotonic()
 
@@ -111,8 +111,8 @@ class Leftover:
         return shutil.disk_usage(os.path.dirname(self._data)).free
 
     def _discard_unusable(self) -> None:
-        """Removes the kept segments that cannot be archived. A rewind whose source did not answer may have truncated a linked segment.
-        After a major upgrade or a restore, the volume has another database, whose archive would refuse them all."""
+        """Removes saved WAL segments that cannot be archived: those that pg_rewind has truncated through a hard link, and all of them if
+        the volume now holds a different database, as after a major upgrade or a restore."""
         for path in self._segments():
             with contextlib.suppress(FileNotFoundError):
                 if os.path.getsize(path) < backlog.SEGMENT_BYTES:
@@ -134,7 +134,8 @@ class Leftover:
         return {"wal_recycle": "off"} if any(map(has_other_link, self._linked)) else {}
 
     def _keep_waiting(self) -> None:
-        """Links each segment that waits for the archive. An existing link stays, because a rewind may have changed pg_wal's file."""
+        """Saves each unarchived WAL segment as a hard link in FOLDER. A segment that is already saved is left alone, because a rewind may
+        since have changed the file in pg_wal."""
         if not (names := self._marked("ready")):
             return
         self._discard_unusable()
@@ -145,7 +146,7 @@ class Leftover:
                     os.link(os.path.join(self._wal, name), os.path.join(self._folder, name))
             data_directory.sync(self._folder)
             data_directory.sync(os.path.dirname(self._folder))
-        except OSError:  # the caller still has to separate the links that exist from pg_wal
+        except OSError:  # only logged, so that the caller still replaces the links made so far with copies
             logger.exception("cannot keep all WAL that is not archived")
         self._advanced_at = time.monotonic()
         logger.info("%d WAL segments are not archived yet, and will be sent in the background", len(self._segments()))
@@ -165,18 +166,20 @@ class Leftover:
                 remove(copy)
 
     def _rewound_to(self) -> str | None:
-        """Returns the segment at which the next start begins after a rewind or a clone, and otherwise None."""
+        """Returns the WAL segment at which recovery starts after a rewind or a clone, or None if neither has happened."""
         with contextlib.suppress(FileNotFoundError), open(os.path.join(self._data, "backup_label"), encoding="latin-1") as file:
             return "".join(re.findall(r"^START WAL LOCATION: .*\(file (\w+)\)", file.read(), re.MULTILINE))
         return None
 
     def before_start(self, server: Any) -> None:
-        """Takes the waiting segments from a primary that starts as a standby, and separates them from pg_wal."""
+        """Saves the unarchived WAL of a former primary that starts as a standby. Then makes sure that PostgreSQL cannot overwrite a saved
+        segment through its hard link. If recovery does not need the segment, the link in pg_wal is removed. Otherwise the saved file is
+        replaced with a copy."""
         if not self._marked("ready") and not self._segments():
             return
         control, rewound_to = server.controldata(), self._rewound_to()
         was_primary = rewound_to is None and control.get("Database cluster state") in STATES_OF_A_PRIMARY
-        # In a region that follows, the segments stay, because the other region may still have to stream them.
+        # A cluster in the standby region saves nothing. Its segments stay in pg_wal, because the primary region may still need them.
         if was_primary and os.path.exists(os.path.join(self._data, "standby.signal")) and not global_config.is_standby_cluster:
             self._keep_waiting()
         first_needed = control.get(REDO_FILE, "") if rewound_to is None else rewound_to
@@ -187,14 +190,15 @@ class Leftover:
         self._linked = list(filter(has_other_link, self._segments()))
 
     def return_to_wal(self) -> None:
-        """Links the kept segments that pg_wal lacks. The next start separates them again."""
+        """Links the saved WAL segments back into pg_wal where they are missing. before_start() undoes this at the next start."""
         for path in self._segments():
             with contextlib.suppress(FileExistsError, FileNotFoundError):
                 os.link(path, os.path.join(self._wal, os.path.basename(path)))
 
     def before_rewind(self, source: dict[str, Any]) -> None:
-        """Prepares pg_wal for pg_rewind, which may need segments that an earlier start has removed. It gets no link that it would rewrite,
-        even if it then fails for lack of that segment or of room, because the clone that follows loses nothing."""
+        """Links the saved WAL segments back into pg_wal, because pg_rewind may need them. If pg_rewind would overwrite a segment, the saved
+        file is replaced with a copy. Without room for the copy, the segment is removed from pg_wal instead. The rewind may then fail, so
+        that the server has to be cloned, but the saved WAL survives."""
         self._keep_waiting()
         self._discard_unusable()
         if not (paths := self._segments()):
@@ -206,18 +210,19 @@ class Leftover:
         remove(*(os.path.join(self._wal, os.path.basename(path)) for path in filter(has_other_link, rewritten)))
 
     def put_back(self) -> None:
-        """Moves the kept segments back into pg_wal when this member is the primary again, so that its archiver sends them."""
+        """Moves the saved WAL segments back into pg_wal when this server is the primary again, so that PostgreSQL archives them."""
         self._discard_unusable()
         for path in self._segments():
             name = os.path.basename(path)
-            # pg_rewind copies this marker from a member that has only streamed the segment. With it, a checkpoint recycles the file.
+            # pg_rewind may have copied a `.done` marker from another server. It is removed, or a checkpoint would recycle the segment.
             remove(self._marker(name, "done"))
             os.rename(path, os.path.join(self._wal, name))
             data_directory.create_marker(self._marker(name))
             remove(path)  # rename does nothing if both names are links to one file
 
     def _make_room(self) -> None:
-        """Discards segments, newest first, because a restore ends at the first missing one. Links stay, as removing them frees nothing."""
+        """Discards saved WAL to free space. The newest segment goes first, because a restore stops at the first missing one. Segments that
+        are also linked in pg_wal stay, because removing them frees nothing."""
         for path in reversed(self._segments()):
             if self._free_bytes() >= LEAST_FREE_BYTES:
                 return
@@ -226,8 +231,9 @@ class Leftover:
                 remove(path)
 
     def keep_room(self, ha: Any) -> None:
-        """With `KeepServing`, discards segments so that the member can follow the primary. Nothing is discarded on a member that may become
-        the primary, or for a rewind that does not fit, because a clone needs less room."""
+        """Runs only for `whenStalled: KeepServing`. It discards saved WAL when the volume is nearly full, so that this standby can keep
+        replicating. It discards nothing while no other server is the leader, because this server may then become the primary. Nor does it
+        discard during a rewind: a rewind that runs out of space is followed by a fresh clone of the primary, which needs less space."""
         while True:
             has_segments = False
             try:
@@ -241,7 +247,7 @@ class Leftover:
 
     def _push(self, path: str) -> None:
         try:
-            # During a clone there is no control file. pgBackRest then compares the segment's own header with the repository.
+            # During a clone there is no pg_control to check the segment against. With pg1-path unset, pgBackRest uses the segment's header.
             without_data = [] if data_directory.system_identifier(self._data) else ["--reset-pg1-path"]
             self._configuration.run("archive-push", "--no-archive-async", *without_data, path, timeout=120)
         except pgbackrest.Problem as problem:
@@ -252,14 +258,15 @@ class Leftover:
         self._advanced_at = time.monotonic()
 
     def _push_histories(self, paths: list[str]) -> None:
-        """Archives the segments' history files. Only the member that began a timeline does so, and a restore needs that file."""
+        """Archives the history files of the segments' timelines. A restore needs them, and no other server would archive them."""
         for timeline in {os.path.basename(path)[:8] for path in paths} - self._pushed_histories:
             if os.path.exists(history := os.path.join(self._wal, timeline + ".history")):
                 self._configuration.run("archive-push", "--no-archive-async", history, timeout=120)
             self._pushed_histories.add(timeline)
 
     def _send(self, paths: list[str], in_bucket: bool) -> None:
-        """Archives segments. The server of a backup PVC admits one sender at a time, so half of its time is left to the primary."""
+        """Archives WAL segments. A backup repository on a PVC accepts one sender at a time, so this pauses after each segment to let the
+        current primary archive its own WAL."""
         self._push_histories(paths)
         if in_bucket:
             with concurrent.futures.ThreadPoolExecutor(pgbackrest.PROCESSES) as pool:
@@ -271,8 +278,9 @@ class Leftover:
             time.sleep(min(time.monotonic() - started, 1))
 
     def _may_send(self, ha: Any) -> bool:
-        """Whether this member may archive the kept segments now. A streaming standby may, because it needs no rewind. A standby that cannot
-        follow may have to make room first; if its rewind then lacks a segment, a clone follows."""
+        """Whether this server may archive its saved WAL now. Archiving removes the saved files, which a rewind may still need. A streaming
+        standby needs no rewind, so it may archive. A standby that cannot stream may archive only if it is short of space or has no data. If
+        its rewind then lacks a segment, the standby is cloned instead."""
         with contextlib.suppress(psycopg2.OperationalError):
             if ha.state_handler.state == "running" and is_streaming():
                 self._streamed_at = time.monotonic()
@@ -284,7 +292,7 @@ class Leftover:
             (is_short or not data_directory.system_identifier(self._data))
 
     def follow(self, ha: Any, settings: contract.MemberSettings) -> None:
-        """Archives a few of the kept segments at each call."""
+        """Archives a few of the saved WAL segments at each call."""
         server, self._keeps_serving = ha.state_handler, settings.most_waiting_mib is not None
         if not self._segments():
             self._streamed_at = time.monotonic()
@@ -303,10 +311,12 @@ class Leftover:
                 self._send(self._segments()[:8 * pgbackrest.PROCESSES], bool(stores.kind_of(settings.archive)))
             except pgbackrest.Problem as problem:
                 logger.warning("cannot archive the WAL from this member's time as the primary: %s", problem)
-                self._next_attempt = started + RETRY_SECONDS  # pgBackRest may have retried for longer than that
+                self._next_attempt = started + RETRY_SECONDS  # counted from `started`, as pgBackRest's own retries may have taken longer
 
     def _mark_after_crash(self, archived: set[str], redo_file: str) -> None:
-        """Corrects the archive markers. A crash recovery marks old segments as waiting again, and a power loss can lose new markers."""
+        """Corrects the markers in archive_status after crash recovery. The segments in `archived` were archived before the crash, but
+        recovery has marked them `.ready` (to be archived), so they get `.done` again. Any other segment before `redo_file`, the last
+        checkpoint's segment, gets `.ready`, because a power loss may have lost that marker."""
         for name in archived:
             remove(self._marker(name))
             with open(self._marker(name, "done"), "w", encoding="ascii"):
@@ -319,7 +329,7 @@ class Leftover:
         def attempt(step: Method, *arguments: Any) -> None:
             try:
                 step(*arguments)
-            except OSError:  # the member has to rejoin the cluster anyway
+            except OSError:  # only logged, because the server has to rejoin the cluster even without that WAL
                 logger.exception("cannot keep the WAL that is not archived")
 
         def keep_and_start(start: Method, server: Any, *arguments: Any, **options: Any) -> Any:
@@ -330,7 +340,7 @@ class Leftover:
         def keep_and_rewind(pg_rewind: Method, rewind: Any, source: dict[str, Any]) -> Any:
             attempt(self.before_rewind, source)
             is_rewound = pg_rewind(rewind, source)
-            if not is_rewound:  # if the source is lost, this member has to start from its own WAL
+            if not is_rewound:  # the server to rewind from may be gone, and this server then needs its saved WAL in pg_wal to start
                 attempt(self.return_to_wal)
             return is_rewound
 
@@ -342,9 +352,10 @@ class Leftover:
                 self._is_rewinding = False
 
         def recover(ensure_clean_shutdown: Method, rewind: Any) -> Any:
-            """Runs the crash recovery without `.done` markers, so that the segments outlast its checkpoint and pg_rewind can read them."""
+            """Runs crash recovery with the `.done` (already archived) markers removed. Otherwise the recovery's checkpoint would recycle
+            WAL segments that pg_rewind needs."""
             done = set(self._marked("done"))
-            archived = done - set(self._marked("ready"))  # a `.done` marker beside a `.ready` one may have come from a rewind
+            archived = done - set(self._marked("ready"))  # a `.done` beside a `.ready` is not trusted, as a rewind may have copied it
             remove(*(self._marker(name, "done") for name in done))
             result = ensure_clean_shutdown(rewind)
             redo_file = rewind._postgresql.controldata().get(REDO_FILE, "") if rewind.get_archive_command() else ""
@@ -355,7 +366,8 @@ class Leftover:
         patch(rewind_class, "pg_rewind", keep_and_rewind)
         patch(rewind_class, "execute", note_rewind)
         patch(rewind_class, "ensure_clean_shutdown", recover)
-        # Before a crash recovery and a rewind, Patroni would wait for the archive, and then forget what it could not send.
+        # Disables two Patroni steps. The first would delay a recovery or rewind until all WAL is archived. The second would delete the
+        # markers of the WAL that is still unarchived.
         patch(rewind_class, "_archive_ready_wals", lambda *_: None)
         patch(rewind_class, "cleanup_archive_status", lambda *_: None)
         after_start(ha_class, lambda ha: threading.Thread(target=self.keep_room, args=(ha,), name="room", daemon=True).start())

@@ -1,5 +1,6 @@
-"""The repositories below NAMESPACE/NAME in a bucket, one for each UID that an application of this name has had. Any of them may belong
-to a running application in another cluster, so they are only read."""
+"""Finds the other backup repositories of this application's name in a bucket. A repository's path ends in NAMESPACE/NAME/UID, so a
+recreated application gets a new one. The others are only read, because they may belong to an application that runs in another Kubernetes
+cluster."""
 import calendar
 import dataclasses
 import json
@@ -18,8 +19,8 @@ MOST_REPORTED = 8
 @dataclasses.dataclass(frozen=True)
 class Neighbor:
     name: str
-    since: float  # the latest time at which its first database can have been created
-    last_backup: int  # 0 if the repository has no backup
+    since: float  # the repository's first database was created at this time or earlier
+    last_backup: int  # the time of the newest backup; 0 if the repository has none
     identifiers: frozenset[int] = frozenset()  # the databases' system identifiers; empty if they cannot be decrypted
     database_bytes: int = 0
 
@@ -40,12 +41,12 @@ def read(configuration: pgbackrest.Configuration, path: str) -> Neighbor:
     except pgbackrest.Problem as problem:
         if problem.reason != "WrongPassphrase":
             raise
-        # A rebuilt cluster may have been given a new passphrase. The labels of backups are dates, and are not encrypted.
+        # The repository has another passphrase, as after a cluster's rebuild. Read the backup times from the unencrypted folder names.
         labels = " ".join(folders_in(configuration, f"{path}/backup/{pgbackrest.STANZA}"))
         times = [calendar.timegm(time.strptime(label, "%Y%m%d-%H%M%S")) for label in re.findall(r"\d{8}-\d{6}", labels)]
         return Neighbor(name, min(times, default=0), max(times, default=0))
     identifiers = frozenset(database["system-id"] for database in stanza["db"])
-    since = min(identifiers, default=0) / (1 << 32)  # initdb puts the time into the upper half
+    since = min(identifiers, default=0) / (1 << 32)  # initdb stores its time in the identifier's upper 32 bits
     if not stanza["backup"]:
         return Neighbor(name, since, 0, identifiers)
     last = stanza["backup"][-1]
@@ -53,7 +54,8 @@ def read(configuration: pgbackrest.Configuration, path: str) -> Neighbor:
 
 
 def describe(other: Neighbor, own: Neighbor, is_restored: bool) -> dict[str, Any]:
-    """Describes another repository for the status. `is_restored` means that the user has already chosen this database's data."""
+    """Returns the status entry of another repository. Its `database` is "Earlier" if this database started empty although that repository
+    already existed. If this database was restored, the result is never "Earlier", because the user chose its data."""
     same = bool(other.identifiers & own.identifiers)
     return {"name": other.name, "lastBackupAt": catalog.text_of(other.last_backup),
             "database": "Same" if same else "Earlier" if other.since < own.since and not is_restored else "Other",
@@ -61,7 +63,7 @@ def describe(other: Neighbor, own: Neighbor, is_restored: bool) -> dict[str, Any
 
 
 class Search:
-    """The backup pod's search for neighboring repositories. A failed search is reported, and never fails a backup."""
+    """The backup pod's search for other repositories of this application name. A failed search is reported, and never fails a backup."""
 
     def __init__(self, configuration: pgbackrest.Configuration, path: str) -> None:
         """`path` is the path of this pod's repository, or empty if the repository is on a volume."""
@@ -72,7 +74,7 @@ class Search:
         self._next = 0.0
 
     def refresh(self, is_restored: bool, at_once: bool = False) -> None:
-        # The folder of a further cluster of shards is within that of cluster 0, which searches for all.
+        # With sharding, only cluster 0 searches. The repositories of the other clusters (s1, s2, ...) are subfolders of its repository.
         if not self._parent or re.fullmatch(r"s\d+", self._name) or (time.monotonic() < self._next and not at_once):
             return
         errors, found = [], []

@@ -15,10 +15,11 @@ PROGRAM = os.path.join(paths.BIN, "pgbackrest")
 STANZA = "app"
 PORT = 8432
 WATCH_SECONDS = 2
-PROCESSES = int(os.environ.get("SCALABLEAPP_BACKUP_PROCESSES", "2"))  # the operator derives it from the resources
+PROCESSES = int(os.environ.get("SCALABLEAPP_BACKUP_PROCESSES", "2"))  # the operator derives this number from the pod's resources
 SPOOL = os.path.join(paths.WORK, "spool")
-# stanza-create and an upload of WAL each take the archive's lock in both pods. In one folder, the upload would fail the other command,
-# or lose the lock and exit silently, for which archive_command waits a minute.
+# A separate lock folder for `pgbackrest server`. The backup pod's `stanza-create` and a database pod's WAL upload each take the archive
+# lock twice: in their own pod, and through the server in the other pod. With one folder per pod, the two commands would compete for one
+# lock. Then `stanza-create` would fail, or the upload would exit silently, which blocks archive_command for a minute.
 SERVER_LOCKS = os.path.join(paths.WORK, "server-lock")
 SECRET_OPTIONS = ("repo1-cipher-pass", "repo1-s3-key", "repo1-s3-key-secret", "repo1-s3-token", "repo1-azure-key")
 CRYPTO_ERROR, FORMAT_ERROR, CHECKSUM_ERROR = 95, 29, 26
@@ -36,7 +37,7 @@ class Problem(Exception):
 
 
 def client_options(name: str, host: str, identity: str = certificates.OWN, authority: str = certificates.CA) -> Options:
-    """Returns the options to reach a pgBackRest server in another pod. `name` is "repo1" or "pg1"."""
+    """Returns the options to reach a pgBackRest server in another pod. `name` is "repo1" for the repository or "pg1" for the database."""
     return {f"{name}-host": host, f"{name}-host-type": "tls", f"{name}-host-ca-file": authority,
             f"{name}-host-cert-file": identity, f"{name}-host-key-file": identity}
 
@@ -47,7 +48,7 @@ def server_options() -> Options:
 
 
 def one_line(text: str, secrets: list[str]) -> str:
-    """Condenses pgBackRest's error to one line, without its misleading hints and the HTTP exchange, but with the store's error code."""
+    """Condenses pgBackRest's error to one line. It drops the misleading hints and the HTTP exchange, but keeps the bucket's error code."""
     lines = text[max(text.find("ERROR: "), 0):].strip().split("\n")
     line = re.sub(r"^ERROR: \[\d+\]: ", "", lines[0])
     cause = next((other.strip() for other in lines[1:] if re.match(r"\s*\[?\w+Error\]?:? ", other)), "")
@@ -71,7 +72,7 @@ def outputs_within(process: "subprocess.Popen[bytes]", seconds: float) -> tuple[
 def kill_with_workers(process: "subprocess.Popen[bytes]") -> None:
     """Kills the process and its workers, because a worker that waits for a silent peer would outlive its parent."""
     if process.poll() is None:
-        import psutil  # imported late, because every member's program loads this module and few get here
+        import psutil  # imported late, because every database pod loads this module but rarely needs psutil
         for worker in psutil.Process(process.pid).children(recursive=True):
             with contextlib.suppress(psutil.NoSuchProcess):
                 worker.kill()
@@ -117,7 +118,7 @@ class Configuration:
 
     def read_file(self, path: str) -> bytes:
         """Returns a repository file, decrypted and decompressed. The result is empty if the file is damaged."""
-        from compression import zstd  # only the backup pod and a restore need it
+        from compression import zstd  # imported late, because only the backup pod and a restore need it
         try:
             content = self._output_of("repo-get", path)
             return bytes(zstd.ZstdDecompressor().decompress(content)) if path.endswith(".zst") else content
@@ -129,7 +130,7 @@ class Configuration:
             return b""
 
     def stream(self, *arguments: str, separator: str, silence: float | None = 300) -> Iterator[str]:
-        """Yields the output in parts, as str.split would. It may take any time while output keeps coming."""
+        """Yields a command's output, split at `separator`. The only timeout is `silence`, the longest time in seconds without output."""
         with tempfile.TemporaryFile(dir=paths.WORK) as errors, \
                 subprocess.Popen(self.command(*arguments), stdout=subprocess.PIPE, stderr=errors) as process:
             assert process.stdout
@@ -150,7 +151,7 @@ class Configuration:
                 process.kill()
 
     def problem(self, text: str, code: int = 0) -> Problem:
-        # With a wrong passphrase the message quotes what the file decrypts to.
+        # After a wrong passphrase, pgBackRest's message quotes the wrongly decrypted file, so a fixed message replaces it.
         if ".info" in text and (code in (CRYPTO_ERROR, FORMAT_ERROR) or re.search("(Crypto|Format)Error", text)):
             return Problem("WrongPassphrase", "the passphrase does not decrypt this repository", code)
         return Problem("RepositoryUnavailable", one_line(text, self.secrets), code)

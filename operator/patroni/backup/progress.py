@@ -1,4 +1,4 @@
-"""How far the restore in this pod has got. It is a file, because PostgreSQL's restore_command reports too."""
+"""The progress of this pod's restore from a backup. It is kept in a file, because PostgreSQL's restore_command is a separate process."""
 import os
 
 from .. import paths

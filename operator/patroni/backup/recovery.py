@@ -22,12 +22,14 @@ from ..diverged_wal import position_of
 from . import catalog, pgbackrest, progress, restorable, retry
 
 SOCKETS = os.path.join(paths.WORK, "recovery")
-# Settings of the source that would archive into its repository, follow its primary or end the recovery elsewhere.
+# The settings to remove from the restored configuration. With them, the server would archive to the original database's repository, follow
+# the original's primary, or stop the recovery at another point.
 INHERITED = re.compile(r"\s*(archive_|recovery_|restore_command|primary_|synchronous_standby_names)", re.IGNORECASE)
-SPOOL = ".fetched"  # suffix of the data directory's path. It is on the volume, because /tmp may be memory
-SEGMENTS_AHEAD = 8  # how many segments each process fetches ahead
+SPOOL = ".fetched"  # path suffix of the folder for prefetched WAL, which is beside the data because /tmp may be in memory
+SEGMENTS_AHEAD = 8  # how many WAL segments each pgBackRest process prefetches
 LEAST_WAL_BYTES = 4 * catalog.SEGMENT_BYTES
-ROOM_FACTOR = 1.5  # leaves room for WAL, and keeps the restored database below the usage at which volumes grow
+# The recommended volume size, as a multiple of the restored data. The margin leaves room for WAL and avoids an immediate expansion.
+ROOM_FACTOR = 1.5
 TARGET_NOT_REACHED = "recovery ended before configured recovery target was reached"
 
 
@@ -43,7 +45,7 @@ def choose(backups: list[catalog.Backup], target: float | None, allow_damaged: b
 
 
 def lack_of_room(why: str, needed_bytes: float) -> pgbackrest.Problem:
-    """Returns the error for a volume that is too small. The operator parses its last word to grow the PVCs."""
+    """Returns the error for a volume that is too small. The operator reads `needsGiB` from the message to grow the PVCs."""
     size = math.ceil(needed_bytes / (1 << 30))
     return failure(f"{why}: raise `database.storage.sizeGiB` to {size} (needsGiB={size})")
 
@@ -76,7 +78,7 @@ def connect(user: str = "postgres", database: str = "postgres", options: str = "
 
 @contextlib.contextmanager
 def superuser(database: str = "postgres") -> Iterator[Any]:
-    """Yields a cursor of the private server in autocommit mode."""
+    """Yields a superuser's cursor, in autocommit mode, for the temporary server that replays the backup."""
     with contextlib.closing(connect(database=database, options=sql.OPTIONS)) as connection:
         connection.autocommit = True
         yield connection.cursor()
@@ -90,9 +92,9 @@ class Server:
         private = {"listen_addresses": "", "port": "5432", "unix_socket_directories": SOCKETS, "ssl": "off", "archive_mode": "off",
                    "hba_file": os.path.join(SOCKETS, "hba.conf"), "ident_file": os.devnull, "hot_standby": "off", "lc_messages": "C",
                    "shared_buffers": "128MB", "huge_pages": "off", "logging_collector": "off", "log_destination": "stderr",
-                   # Neither subscriptions nor scheduled jobs of the source may act from here.
+                   # The restored subscriptions and pg_cron jobs must not run in this temporary server.
                    "max_logical_replication_workers": "0", "cron.launch_active_jobs": "off",
-                   # The source may have refused writes while its backup was taken.
+                   # The backup may have this setting on, if the original database was refusing writes at the time.
                    "default_transaction_read_only": "off", **settings}
         self.replayed = 0
         self.fatal = ""
@@ -147,7 +149,7 @@ def copy_backup(configuration: pgbackrest.Configuration, backup: catalog.Backup,
             if found := re.search(r" (\d+)\.\d+%\)", line):
                 advance(int(found[1]))
 
-    if os.listdir(data):  # --delta would overwrite the existing data
+    if os.listdir(data):  # a restore with --delta, as in attempt(), would overwrite these files
         raise failure(f"{data} is not empty")
     advance(0)
     retry.persist(configuration, attempt)
@@ -170,7 +172,7 @@ def fetch_command(configuration: pgbackrest.Configuration, data: str) -> str:
 
 
 def recovery_settings(fetch: str, backup: catalog.Backup) -> dict[str, str]:
-    # The archive may grow meanwhile. The recovery ends at the segment that the catalog has checked.
+    # `backup.last` is the last WAL segment that was checked before the restore. restore_command refuses segments archived since then.
     return {"restore_command": f'case %f in *.history) ;; *) [ ! %f \\> {catalog.name_of(backup.last)} ] || exit 1 ;; esac; {fetch}',
             "recovery_target_timeline": "current" if backup.last[0] == backup.first[0] else str(backup.last[0])}
 
@@ -178,8 +180,8 @@ def recovery_settings(fetch: str, backup: catalog.Backup) -> dict[str, str]:
 @contextlib.contextmanager
 def recovered(configuration: pgbackrest.Configuration, data: str, target: float | None, allow_damaged: bool = False,
               backups: list[catalog.Backup] | None = None) -> Iterator[contract.RestoredTag]:
-    """Restores a backup into `data`, the pg1-path of `configuration`, and yields the result while the server runs. `backups` is the
-    catalog, if the caller has already read it."""
+    """Restores a backup into `data`, the pg1-path of `configuration`, and yields the result while the recovered server runs. `backups` is
+    the repository's list of backups, if the caller has already read it."""
     backup = choose(catalog.read(configuration) if backups is None else backups, target, allow_damaged)
     check_version(backup)
     os.makedirs(data, mode=0o700, exist_ok=True)
@@ -198,7 +200,8 @@ def recovered(configuration: pgbackrest.Configuration, data: str, target: float 
     server = Server(data, {**settings, **at_time}, segments=segments)
     try:
         if not server.await_end() and TARGET_NOT_REACHED in server.fatal and server.replayed >= last_segment:
-            # PostgreSQL recognizes a time only by a later commit. The catalog has shown that there is none until that time.
+            # PostgreSQL reaches a target time only when it sees a later commit. Here all WAL was replayed without such a commit, so the
+            # server is restarted without a target to finish the recovery.
             server, at_time = Server(data, settings, segments=segments), {}
         if not server.await_end():
             if "No space left on device" in server.fatal:

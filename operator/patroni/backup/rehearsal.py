@@ -1,5 +1,5 @@
-"""python3 -m backup.rehearsal SETTINGS: restores the newest backup with all of its WAL into this pod and runs a query. The result
-is the container's termination message, as JSON."""
+"""Tests that the newest backup can be restored: restores it with all of its WAL into this pod, and runs a query. The result is the
+container's termination message, as JSON. Usage: python3 -m backup.rehearsal SETTINGS"""
 import contextlib
 import json
 import sys
@@ -13,11 +13,13 @@ from . import catalog, pgbackrest, recovery, restore, stores
 
 LONGEST_RESULT = 200
 MOST_FILES = 3
-WITH_GUARDS = "-c scalableapp.guards=client"  # a sharded table is empty in `app`, so a query of it proves nothing (shards/empty.py)
+# With sharding, the sharded tables in the database `app` are empty. This option makes a test query on such a table fail, as the
+# application's own query would (shards/empty.py).
+WITH_GUARDS = "-c scalableapp.guards=client"
 
 
 def first_value(query: str) -> str:
-    """Runs the query as the application's role, because it comes from the spec and must not have the superuser's rights."""
+    """Returns the query's first value. The query comes from the spec, so it runs as the application's role and not as the superuser."""
     try:
         with contextlib.closing(recovery.connect("app", "app", WITH_GUARDS)) as connection:
             cursor = connection.cursor()

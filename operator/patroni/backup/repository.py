@@ -1,5 +1,5 @@
-"""python3 -m backup.repository SETTINGS: the program of the backup pod. It takes backups from the current primary, lets old ones
-expire, and reports what can be restored. With a volume it also serves the repository to the members."""
+"""python3 -m backup.repository SETTINGS: the program of the backup pod. It takes backups from the current primary, expires old ones, and
+reports what can be restored. If the backups are on a volume, it also runs the pgBackRest server for the PostgreSQL pods."""
 import glob
 import logging
 import os
@@ -17,12 +17,12 @@ from . import catalog, neighbors, pgbackrest, restorable, stores
 LIST_EVERY_SECONDS = 300
 LIST_NEW_BACKUP_SECONDS = 20
 EXPIRE_EVERY_SECONDS = 3600
-FULL_EVERY_SECONDS = 7 * 86400 - 3600  # just under a week, so a daily schedule keeps the same weekday
+FULL_EVERY_SECONDS = 7 * 86400 - 3600  # just under a week, so that with daily backups the full one stays on the same weekday
 LONGEST_BACKUP_SECONDS = 24 * 3600
 FIRST_RETRY_SECONDS = 5
 LONGEST_RETRY_SECONDS = 600
-AWAIT_FORMER_PRIMARY_SECONDS = 90  # long enough for a drain to move that pod to another node
-AWAIT_NOTE_SECONDS = 10  # note_idle() changes the repository too
+AWAIT_FORMER_PRIMARY_SECONDS = 90  # long enough for a node drain to move the former primary's pod
+AWAIT_NOTE_SECONDS = 10  # how long discard() waits for the lock `changing`, which note_idle() may hold
 STANZA_MISMATCH = 28
 MOST_DAMAGED_FILES = 3
 
@@ -52,15 +52,16 @@ class Repository:
         self.waiting = ""
         self.running = False
         self.next_list = self.next_expiry = 0.0
-        self.used_percent: int | None = None  # the usage of the repository's volume
-        # A request is answered by the first backup that starts after it.
+        self.used_percent: int | None = None
+        # `requested` is the time of the last backup request, and `served` is the start time of the last successful backup. Only a backup
+        # that starts after a request fulfills it.
         self.requested = self.served = 0.0
         self.full_requested = False
         self.failures = 0
-        self.lacked_wal_at_once = ""  # the label of a backup that was meant to close a gap, but lacked WAL itself
-        self.tags = contract.Tags()  # the primary's tags
-        self.idle_after = ""  # the segment of the last note that the primary is idle
-        self.damaged_files: list[str] = []  # the damaged files of the newest backup
+        self.lacked_wal_at_once = ""  # the label of the last backup, if it was taken because of a gap in the WAL archive and has a gap too
+        self.tags = contract.Tags()  # the status that the primary reports in its Patroni tags
+        self.idle_after = ""  # the primary's last archived WAL segment when note_idle() last recorded it as idle
+        self.damaged_files: list[str] = []
         self.expiry_error = ""
         self.listing = threading.Lock()
         self.changing = threading.Lock()
@@ -86,13 +87,14 @@ class Repository:
             members = self.members = http_api.call(self.settings.members, "/cluster")["members"]
         except OSError:
             return {}
-        # A region that follows archives no WAL, so it needs a full backup as soon as it is the primary.
+        # A standby region archives no WAL, so a full backup is requested for the moment when it becomes the primary region.
         if any(member["role"] == "standby_leader" for member in members):
             self.full_requested, self.requested = True, time.time()
         return next((member for member in members if member["role"] == "leader" and member["state"] == "running"), {})
 
     def check_primary_is_the_same(self) -> None:
-        """Fails if the primary has changed. A lost pod may close no connection, and pgBackRest would wait half an hour for it."""
+        """Aborts a pgBackRest command if the primary has changed. Otherwise pgBackRest could wait half an hour on the open connection to a
+        lost pod."""
         if (now := self.find_primary()) and (now["name"], now.get("host")) != (self.primary, self.primary_address):
             raise pgbackrest.Problem("BackupFailed", f"the primary {self.primary} was replaced during a backup")
 
@@ -102,7 +104,7 @@ class Repository:
         except pgbackrest.Problem as problem:
             if problem.code != STANZA_MISMATCH:
                 raise
-            # The database was recreated or upgraded. The backups of the previous one stay: see expire().
+            # The database was recreated or upgraded, so the stanza is updated. expire() decides what happens to the earlier backups.
             self.configuration.run("stanza-upgrade", watch=self.check_primary_is_the_same)
         self.writable = True
 
@@ -114,8 +116,8 @@ class Repository:
             return {}
 
     def note_idle(self, idle: dict[str, Any] | None) -> None:
-        """Records that the primary is idle. WAL proves only the time of its last commit, and this note makes later moments restorable even
-        without the primary. It is skipped after a gap, because it would replace the note that dates the gap."""
+        """Annotates the newest backup with the time until which the primary had no further commits. That makes the idle period count as
+        restorable, although the WAL ends earlier. If the WAL archive has a gap, the old annotation is kept: it shows when the gap began."""
         if not idle or not self.backups or self.has_gap():
             return
         newest, segment = self.backups[-1], catalog.segment_of(idle["after"])
@@ -126,17 +128,19 @@ class Repository:
             for backup in self.backups:
                 if backup.latest and (backup.database, backup.last) == (newest.database, segment):
                     backup.latest = max(backup.latest, idle["until"])
-        except pgbackrest.Problem as problem:  # a full volume must not stop the expiry that frees it
+        except pgbackrest.Problem as problem:  # only logged, because make_room() also gets here and must go on if the volume is full
             logger.warning("cannot note that the database is idle: %s", problem)
         finally:
             self.idle_after = idle["after"]
             self.changing.release()
 
     def former_primary_has_wal(self) -> bool:
-        """Whether a former primary may still close the gap that a switchover has left, which is far cheaper than a full backup."""
+        """Whether a former primary may still upload the WAL that the archive lacks after a switchover. Waiting for that WAL is cheaper than
+        taking a full backup."""
         tags = [contract.parse(contract.Tags, member.get("tags", {})) for member in self.members]
         self.gap_found_at = self.gap_found_at or time.monotonic()
-        # After an outage of the repository, the primary may be the first to reach it again.
+        # A former primary whose uploads have stalled counts only while the gap is new. After an outage of the backup repository, it may
+        # just resume its uploads later than the new primary does.
         is_new = time.monotonic() - self.gap_found_at < AWAIT_FORMER_PRIMARY_SECONDS
         if any(one.completes_archive or (one.unarchived_wal and is_new) for one in tags):
             return True
@@ -152,7 +156,7 @@ class Repository:
                                   for file in catalog.damaged_files(self.configuration, newest.label)]
             self.backups = backups
             self.note_idle(archived.get("idle"))
-            # The first WAL after a backup gives it a range of moments, and is archived within a minute.
+            # A new backup has no restorable time until the next WAL segment is archived, within a minute. List more often until then.
             is_new = backups and 0 < backups[-1].latest < backups[-1].earliest > time.time() - LIST_EVERY_SECONDS
             self.next_list = time.monotonic() + (LIST_NEW_BACKUP_SECONDS if is_new else LIST_EVERY_SECONDS)
             return backups
@@ -166,12 +170,13 @@ class Repository:
         return last.state is catalog.State.INCOMPLETE or bool(last.missing) or not last.is_current or last.started <= discarded_at
 
     def needs_full(self) -> bool:
-        """Whether a full backup is needed: after a gap, or after damaged pages once another member can supply them."""
+        """Whether a full backup is needed: the archive has a gap, or the last backup copied damaged pages from a former primary."""
         return self.has_gap() or any(last.has_damaged_pages and self.primary and last.member not in ("", self.primary)
                                      for last in (self.backups or [])[-1:])
 
     def next_lineage(self) -> int:
-        """Returns the next backup's lineage. It continues across a major upgrade or its rollback, which keep the other version's data."""
+        """Returns the next backup's lineage, a number shared by all backups of the same database. The number rises when the database is
+        recreated. It stays the same across a major upgrade and its rollback."""
         if not self.backups:
             return 1
         last = self.backups[-1]
@@ -183,7 +188,8 @@ class Repository:
         fulls = sum(backup.type == "Full" for backup in self.backups or ())
         for backup in backups:
             if backup.type == "Full":
-                if self.used_percent == 100:  # pgBackRest writes its new catalog before it deletes the files
+                # pgBackRest writes its new catalog before it frees space, so on a full volume the files are deleted here first.
+                if self.used_percent == 100:
                     for folder in glob.glob(f"{self.settings.volume_path}/backup/{pgbackrest.STANZA}/{backup.label}*"):
                         shutil.rmtree(folder)
                 self.configuration.run("expire", "--set=" + backup.label, "--repo1-retention-full-type=count",
@@ -197,8 +203,9 @@ class Repository:
         return restorable.expired(self.backups or [], self.oldest_needed(), keep_sound)
 
     def expire(self) -> None:
-        """Removes expired backups. pgBackRest's `expire` also cleans up failed backups, but goes by age alone: it would delete the backups
-        of a replaced database, or keep a broken backup in place of a working one. A failure here does not repeat the backup."""
+        """Removes expired backups. An error is recorded in `expiry_error`, not raised. pgBackRest's own `expire` is preferred, because it
+        also cleans up failed backups. But it goes by age alone: it could keep a broken backup in place of a working one, or delete the
+        backups from before the database was recreated. So remove() is used instead while a backup of either kind exists."""
         try:
             backups = self.list_backups()
             if restorable.of_replaced_databases(backups) or any(backup.state is not catalog.State.SOUND for backup in backups):
@@ -214,13 +221,13 @@ class Repository:
         logger.error("cannot delete expired backups: %s", problem)
 
     def make_room(self) -> None:
-        """Expires backups on a full volume, where no backup can succeed first. A failure here must not prevent the next backup."""
+        """Frees space on the backup volume for the next backup, by removing expired ones. An error is only recorded in `expiry_error`."""
         self.next_expiry = time.monotonic() + EXPIRE_EVERY_SECONDS
         if self.in_bucket or not self.expired():
             return
         try:
             with self.changing:
-                self.prepare_stanza()  # notices a database that was recreated under the same member's name
+                self.prepare_stanza()  # the database may have been recreated, even if the primary's name is the same
                 self.list_backups()
                 self.remove(self.expired())
                 self.list_backups()
@@ -243,14 +250,16 @@ class Repository:
         self.running = True
         try:
             with self.changing:
-                # A backup with a damaged page is better than none. The catalog marks it.
+                # A backup with a damaged page is better than none, so checksum errors do not fail it. It is listed as damaged later.
                 self.configuration.run("backup", "--type=" + kind, "--no-expire-auto", "--no-checksum-page-error",
                                        f"--annotation={catalog.LINEAGE}={self.next_lineage()}",
                                        f"--annotation={catalog.MEMBER}={self.primary}",
                                        *([f"--annotation={catalog.CHECKED}={checks}"] if checks else []), timeout=LONGEST_BACKUP_SECONDS,
                                        watch=self.check_primary_is_the_same)
                 self.expire()
-            time.sleep(1 - time.time() % 1)  # so that an idle primary vouches for the first whole second after the backup
+            # The backup of an idle database is restorable once the primary reports that it was idle until the backup's end (note_idle).
+            # That report's time is rounded down to whole seconds, so wait for the next second.
+            time.sleep(1 - time.time() % 1)
             newest = self.list_backups()[-1]
             self.lacked_wal_at_once = newest.label if follows_gap and newest.missing else ""
             logger.info("finished the backup %s", newest.label)
@@ -292,12 +301,12 @@ class Repository:
             if self.former_primary_has_wal():
                 self.waiting, self.awaited_wal = "waiting for the former primary to archive its WAL", True
                 return
-            if self.former_primary or self.awaited_wal:  # the listing may be older than the former primary's last upload
+            if self.former_primary or self.awaited_wal:  # the former primary may have uploaded WAL since the last listing
                 self.former_primary, self.awaited_wal = "", False
                 self.list_backups()
         else:
             self.gap_found_at = None
-        # If a new backup did not close the gap, more of them would only fill the repository.
+        # If the last backup did not close the gap in the WAL archive, further backups would only fill the repository.
         in_vain = self.backups and self.backups[-1].label == self.lacked_wal_at_once
         if (self.needs_full() and not in_vain) or self.requested > self.served:
             self.take_backup()
@@ -315,9 +324,9 @@ class Repository:
                 self.problem = error if isinstance(error, pgbackrest.Problem) else pgbackrest.Problem("BackupFailed", repr(error))
                 logger.error("%s", self.problem)
                 self.system = None
-                if self.requested == requested:  # a request that came meanwhile gets an attempt of its own, at once
+                if self.requested == requested:  # a request that arrived during this attempt would take a rise as its own failure
                     self.failures += 1
-                # A backup that fails at its end is expensive to repeat.
+                # Failed backups are retried less often than other errors, because a backup that fails near its end is expensive to repeat.
                 longest = LONGEST_RETRY_SECONDS if self.problem.reason == "BackupFailed" else 30
                 pause, in_a_row = min(FIRST_RETRY_SECONDS << min(in_a_row, 8), longest), in_a_row + 1
             self.wake.wait(pause)
@@ -349,7 +358,8 @@ class Repository:
                      "backups": [restorable.describe(backup) for backup in backups]}
 
     def discard(self, body: dict[str, Any]) -> tuple[int, Any]:
-        """Removes the backups of replaced databases or, with `lastSound`, those that are past the retention."""
+        """Removes the backups from before the database was recreated. With `lastSound` it removes the expired backups instead, even the
+        last undamaged one."""
         if self.running or not self.changing.acquire(timeout=AWAIT_NOTE_SECONDS):
             return 200, {"error": "a backup is running: try again when it has finished"}
         try:

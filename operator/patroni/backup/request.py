@@ -1,5 +1,5 @@
-"""python3 -m backup.request HOST now|full|list|discard|discard-last-sound: asks the backup pod, for the scheduled Job and the kubectl
-plugin. Prints JSON."""
+"""Sends a request to the backup pod and prints the response as JSON. The scheduled backup Job and the kubectl plugin run it:
+python3 -m backup.request HOST now|full|list|discard|discard-last-sound"""
 import json
 import sys
 import time

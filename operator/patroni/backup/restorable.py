@@ -1,5 +1,5 @@
-"""Turns the catalog into the moments that can be restored. The restore, the rehearsal, expiry and the status all decide by `spans_of`.
-Every function here is pure."""
+"""Computes from the list of backups which points in time can be restored. Restores, restore tests, expiry and the status all use
+`spans_of`, so they agree."""
 import math
 from dataclasses import dataclass
 from typing import Any
@@ -16,7 +16,7 @@ class Span:
     start: float
     end: float
     backup: Backup  # the last backup before this range
-    source: Backup  # the backup to restore: the last sound one whose WAL leads here, if there is one
+    source: Backup  # the backup to restore: `backup`, or an earlier undamaged one if `backup` is damaged and the WAL in between is complete
 
     @property
     def is_sound(self) -> bool:
@@ -33,7 +33,8 @@ class Refusal:
 
 
 def spans_of(backups: list[Backup]) -> list[Span]:
-    """Returns the spans, oldest first. A backup also restores the end of its WAL if nothing in that WAL is later than the backup."""
+    """Returns the restorable time spans, oldest first. A span runs from the end of a backup to the last timestamp in its archived WAL. If
+    that timestamp is earlier than the backup's end, the span consists of that timestamp alone."""
     spans: list[Span] = []
     for backup in backups:
         if backup.state is State.INCOMPLETE:
@@ -62,7 +63,8 @@ def start_text(span: Span) -> str:
 
 
 def end_text(span: Span, is_final: bool = True) -> str:
-    """Formats the span's end in whole seconds, unless rounding would leave the span or lose the last commits of WAL that ends here."""
+    """Formats the span's end, rounded down to whole seconds. The exact time is used if the rounded one would be before the span's start.
+    With `is_final`, the exact time is also used if a restore to the rounded one would miss the last commit."""
     whole = math.floor(span.end)
     return exact_text_of(span.end) if whole < span.start or (is_final and whole < span.backup.last_commit_at) else text_of(whole)
 
@@ -88,7 +90,7 @@ def refusal_outside(target: float, spans: list[Span], offered: list[Span]) -> Re
     last = before[-1]
     if last.missing:
         return Refusal(f"`targetTime` is in a gap of the archive, which lacks {last.missing}", remedy)
-    # An archive that is behind looks like that of an idle database.
+    # The archived WAL ends early if archiving lags, but also if the database is idle. These times let the user tell which it is.
     evidence = f", whose last commit is of {text_of(last.last_commit_at)}" if last.last_commit_at else ""
     evidence += f" (uploaded {text_of(last.uploaded_at)})" if last.uploaded_at else ""
     return Refusal("`targetTime` is after the last archived WAL" + evidence,
@@ -106,11 +108,13 @@ def plan(backups: list[Backup], target: float | None, allow_damaged: bool = Fals
                        "the latest `targetTime` that works is " + end_text(ranges_of(offered or spans)[-1]))
     covering = spans[-1:] if target is None else [span for span in spans if span.start <= target <= span.end]
     if target is not None and not covering:
-        # The status names such a moment until later WAL has arrived, and it has to stay restorable.
+        # A backup also restores a time shortly before its end, if nothing was committed from then on (see `unchanged_since`). The status
+        # may have shown such a time as restorable before more WAL was archived, so a restore must still accept it.
         covering = [span for span in spans if 0 < span.backup.unchanged_since <= target < span.start][:1]
         if not covering:
             return refusal_outside(target, spans, offered)
-    # Where spans touch, a backup that ended after the target would have to stop before it is consistent.
+    # If two spans cover the target time, prefer an undamaged backup. Next, prefer a backup that ended before that time, because a backup is
+    # consistent only from its end.
     best = max(reversed(covering), key=lambda span: (span.is_sound, target is None or span.source.earliest <= target))
     if not best.is_sound and not allow_damaged:
         return refusal_of_damage(best.source, math.inf if target is None else target, offered)
@@ -118,7 +122,7 @@ def plan(backups: list[Backup], target: float | None, allow_damaged: bool = Fals
 
 
 def gaps_of(backups: list[Backup]) -> list[dict[str, str]]:
-    """The ranges of time that no sound backup reaches. The last one has no `to` until a new backup is made."""
+    """Returns the gaps: time ranges that no undamaged backup can restore. A gap that no new backup has ended yet has no `to`."""
     spans = spans_of(backups)
     ranges = ranges_of([span for span in spans if span.is_sound])
     gaps = []
@@ -131,13 +135,15 @@ def gaps_of(backups: list[Backup]) -> list[dict[str, str]]:
 
 
 def of_replaced_databases(backups: list[Backup]) -> list[Backup]:
-    """Returns the backups of earlier databases, which a recreated application finds on a retained PVC. They may be all that is left."""
+    """Returns the backups that an earlier application of this name left on a retained PVC. They may be the only copy of its data."""
     return [backup for backup in backups if backup.lineage != backups[-1].lineage]
 
 
 def expired(backups: list[Backup], oldest_needed: float, keep_sound: bool = True) -> list[Backup]:
-    """Returns the full backups before the newest one that is restorable and old enough, except the one that the last sound backup until
-    then needs. Nothing expires until the current database has a backup, which tells it from replaced databases."""
+    """Returns the full backups to delete: those before the newest full backup that can restore the time `oldest_needed`. With `keep_sound`,
+    the last undamaged backup before that time stays restorable too, so its full backup is kept.
+
+    After the database is recreated, nothing expires until it has a backup. Until then, the old backups would be mistaken for its own."""
     spans = spans_of(backups)
     if not any(span.backup.is_current for span in spans):
         return []
@@ -182,7 +188,7 @@ def summary_of(backups: list[Backup]) -> dict[str, Any]:
 
 
 def checks_of(backups: list[Backup]) -> dict[str, int]:
-    """Returns when each member was last found sound. Only a full backup reads every page of its member."""
+    """Returns, for each database pod, when a full backup last found its pages undamaged. Only a full backup reads every page."""
     checked: dict[str, int] = {}
     for backup in backups:
         checked.update(backup.checked_before)
@@ -192,7 +198,6 @@ def checks_of(backups: list[Backup]) -> dict[str, int]:
 
 
 def damage_of(backups: list[Backup], oldest_needed: float) -> dict[str, Any]:
-    """Describes damaged backups for the status."""
     usable = [backup for backup in backups if backup.state is not State.INCOMPLETE]
     found: dict[str, Any] = {}
     if usable and usable[-1].state is State.DAMAGED:

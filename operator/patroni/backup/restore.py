@@ -14,9 +14,9 @@ from ..copies import detach
 from ..patching import Method, patch
 from . import catalog, held_jobs, neighbors, pgbackrest, progress, recovery, stores
 
-RECORD = "restored.json"  # in the data directory, so that every member has it
-FAILED = "restore failed: "  # the operator looks for it in the termination message
-PREFIX = "restore-"  # the prefix of the mounts that have the source's Secrets
+RECORD = "restored.json"  # the file with the restore's result; it is in the data directory, so standbys get it too
+FAILED = "restore failed: "  # the operator searches the termination message for this prefix
+PREFIX = "restore-"  # the name prefix of the volume mounts with the Secrets for reading the backups
 IDENTITY, AUTHORITY = "restore.pem", "restore-ca.crt"
 
 logger = logging.getLogger(__name__)
@@ -31,14 +31,15 @@ def record_in(data: str) -> contract.RestoredTag | None:
 
 
 def sign_certificate() -> None:
-    """Signs a client certificate for the source's backup pod. It runs in the init container, which alone has that CA's key."""
+    """Issues the client certificate with which this pod logs in to the source application's backup pod. It runs in the init container,
+    which alone has the key of the source's CA."""
     if paths.secret(PREFIX + "ca", "ca.key") is not None:
         paths.write_private(AUTHORITY, (paths.secret(PREFIX + "ca", "ca.crt") or "") + "\n")
         paths.write_private(IDENTITY, certificates.issue(["localhost"], time.time(), PREFIX + "ca"))
 
 
 def remove_certificate() -> None:
-    """Removes the client certificate, which could delete the source's backups and which a superuser of this copy could read."""
+    """Removes the client certificate. A superuser of the restored database could read it and use it to delete the source's backups."""
     with contextlib.suppress(FileNotFoundError):
         os.remove(os.path.join(paths.WORK, IDENTITY))
 
@@ -59,8 +60,9 @@ def source_options(source: contract.RestoreSource) -> pgbackrest.Options:
 
 
 def repository_below(configuration: pgbackrest.Configuration, kind: str, path: str, own: str) -> str:
-    """Finds the repository below `path`, because users know a lost application's namespace and name, but rarely its UID. It skips `own`,
-    this application's UID, whose first cluster already has backups there when the others restore."""
+    """Returns the path of the backup repository, which is `path` itself or its only subfolder. A subfolder is named after an application's
+    UID, which users rarely know. The subfolder `own`, this application's UID, is ignored. It can exist already, because the first cluster
+    of a sharded database writes backups before the other clusters restore."""
     names = [name for name in neighbors.folders_in(configuration, path) if name != own]
     if "backup" in names and "archive" in names:
         return path
@@ -79,7 +81,7 @@ def configure(source: contract.RestoreSource, data: str) -> pgbackrest.Configura
     configuration.write(options)
     if kind := stores.kind_of(source):
         path = repository_below(configuration, kind, stores.bucket_of(source).path, source.own_uid)
-        configuration.write({**options, "repo1-path": "/" + path + source.folder})  # `folder` selects a cluster of shards
+        configuration.write({**options, "repo1-path": "/" + path + source.folder})  # `folder` is a shard cluster's subfolder
     return configuration
 
 

@@ -1,6 +1,7 @@
-"""Repeats a step of a restore while the repository is away. PostgreSQL takes any failure of restore_command for the end of the archive.
+"""Retries a step of a restore while the backup repository is unreachable. Without retries, PostgreSQL would take a failed restore_command
+for the end of the WAL archive.
 
-python3 -m scalableapp.backup.retry CONFIGURATION NAME PATH fetches one file of the archive in that way."""
+python3 -m scalableapp.backup.retry CONFIGURATION NAME PATH fetches one file of the archive with these retries."""
 import re
 import sys
 import time
@@ -10,9 +11,9 @@ from . import pgbackrest, progress
 
 LONGEST_ABSENCE_SECONDS = 3600
 PAUSE_SECONDS = 2
-ATTEMPTS = 3  # if the repository answers, repeated failures mean a damaged file or a full volume
-NOT_FOUND = 1  # the exit code of archive-get
-ABORT_RECOVERY = 200  # to PostgreSQL, a code above 125 is fatal
+ATTEMPTS = 3  # the limit on attempts while the repository is reachable; a failure then means a damaged file or a full volume
+NOT_FOUND = 1  # the exit code of archive-get for a missing file
+ABORT_RECOVERY = 200  # PostgreSQL aborts the recovery if restore_command exits with a code above 125
 WAITING = "waiting for the repository"
 
 
@@ -35,12 +36,12 @@ def persist(configuration: pgbackrest.Configuration, step: Callable[[], object])
             step()
             return
         except pgbackrest.Problem as problem:
-            # A second attempt of a restore would skip the damaged file that the first one has copied and refused.
+            # A checksum error is not retried, because a second attempt would skip the damaged file that the first one has already copied.
             if problem.code in (NOT_FOUND, pgbackrest.CHECKSUM_ERROR):
                 raise
             if not deadline or progress.current() not in (reached, WAITING):
                 failures, deadline, reached = 0, time.monotonic() + LONGEST_ABSENCE_SECONDS, progress.current()
-            # An overloaded store may still list its files.
+            # An overloaded bucket may still pass the check in answers(), so HTTP 5xx and 429 also count as an outage.
             if re.search(r"failed with (5\d\d|429)", str(problem)) or not answers(configuration):
                 progress.report(WAITING)
                 while time.monotonic() < deadline and not answers(configuration):
@@ -53,7 +54,8 @@ def persist(configuration: pgbackrest.Configuration, step: Callable[[], object])
 
 
 def main(name: str, *arguments: str) -> None:
-    """Fetches a file. It prints no error, because the first attempt did, and this process does not know which secrets to remove."""
+    """Fetches a file that restore_command failed to fetch. It prints no error, because that first attempt already did, and this process
+    does not know which secrets to redact."""
     configuration = pgbackrest.Configuration(name)
     try:
         persist(configuration, lambda: configuration.run("archive-get", *arguments))

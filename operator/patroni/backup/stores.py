@@ -1,5 +1,4 @@
-"""pgBackRest's options for a repository in S3, Google Cloud Storage or Azure Blob Storage. A repository has one of the
-buckets in KINDS, or none if it is on the backup pod's volume."""
+"""pgBackRest's options for a backup repository in S3, Google Cloud Storage or Azure Blob Storage, or on the backup pod's volume."""
 import json
 import os
 import re
@@ -10,7 +9,7 @@ from .pgbackrest import Options, Problem
 
 KINDS = ("s3", "gcs", "azure")
 PUBLIC_CA = os.path.join(os.path.dirname(paths.BIN), "lib", "tools", "public-ca.pem")
-# The kind of credentials that the status shows, by store and pgBackRest's key type.
+# The name of the credential type that the status shows, by storage provider and pgBackRest's key type.
 CREDENTIALS = {"s3": {"shared": "AccessKey", "web-id": "WebIdentity", "pod-id": "PodIdentity", "auto": "NodeRole"},
                "gcs": {"service": "KeyFile", "auto": "WorkloadIdentity"},
                "azure": {"shared": "AccountKey", "sas": "SAS"}}
@@ -40,9 +39,9 @@ def s3_credentials(s3: contract.Bucket, mount: str) -> Options:
         return {"repo1-s3-key-type": "shared", "repo1-s3-key": required(mount, s3.secret_name, "AWS_ACCESS_KEY_ID"),
                 "repo1-s3-key-secret": required(mount, s3.secret_name, "AWS_SECRET_ACCESS_KEY"),
                 **({"repo1-s3-token": required(mount, s3.secret_name, "AWS_SESSION_TOKEN")} if token else {})}
-    # The platform's webhook sets these variables for a ServiceAccount that has a role.
+    # The cloud provider's admission webhook sets these variables if the ServiceAccount has an IAM role.
     if "AWS_WEB_IDENTITY_TOKEN_FILE" in os.environ:
-        # Private networks and the other partitions cannot reach the global STS endpoint.
+        # Uses the regional STS endpoint, because private networks and other AWS partitions cannot reach the global one.
         region = os.environ.get("AWS_REGION") or s3.region
         return {"repo1-s3-key-type": "web-id", "repo1-s3-sts-host": amazon_host("sts", region)}
     return {"repo1-s3-key-type": "pod-id" if "AWS_CONTAINER_CREDENTIALS_FULL_URI" in os.environ else "auto"}
@@ -55,12 +54,13 @@ def amazon_host(service: str, region: str) -> str:
 def s3_options(s3: contract.Bucket, mount: str) -> Options:
     return {"repo1-s3-bucket": s3.bucket, "repo1-s3-region": s3.region,
             "repo1-s3-endpoint": s3.endpoint.rstrip("/") or amazon_host("s3", s3.region),
-            # Most other stores have no host name for each bucket, and Amazon's certificate does not cover a name with dots.
+            # Path style keeps the bucket out of the host name. Servers other than Amazon's rarely have a host per bucket, and a bucket name
+            # with dots does not match Amazon's TLS certificate.
             "repo1-s3-uri-style": "path" if s3.endpoint or "." in s3.bucket else "host", **s3_credentials(s3, mount)}
 
 
 def key_file(mount: str, secret_name: str) -> str:
-    """Copies the key file as plain UTF-8, because pgBackRest cannot read a byte-order mark."""
+    """Returns the path of a plain UTF-8 copy of the Google service account's key, because pgBackRest cannot read a byte-order mark."""
     text = paths.secret(mount, "key.json")
     if not text:
         raise Problem("SecretMissing", f'the Secret "{secret_name}" does not exist or has no key `key.json`')
@@ -100,7 +100,7 @@ def encryption(repository: contract.Location, prefix: str = "") -> Options:
 
 
 def bucket_options(repository: contract.Location, prefix: str = "") -> Options:
-    """Returns pgBackRest's options for a bucket. `prefix` goes before the names of the Secrets' mounts."""
+    """Returns pgBackRest's options for a bucket. `prefix` selects other mounted Secrets, such as "restore-s3" instead of "s3"."""
     kind = str(kind_of(repository))
     bucket, mount = bucket_of(repository), prefix + kind
     own_ca = os.path.join(paths.MOUNTS, mount, "ca.crt")

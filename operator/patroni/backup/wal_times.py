@@ -1,5 +1,5 @@
-"""Reads the times in a WAL segment. pg_waldump reads only its own major version, and a repository can hold several. WAL of a version
-that binary_formats.py does not list has no times, and may have commits."""
+"""Reads the timestamps in a WAL segment. It parses the WAL itself, because pg_waldump reads only one PostgreSQL major version, and a backup
+repository can hold several. A segment of a version unknown to binary_formats.py yields no timestamps, and is assumed to have commits."""
 import logging
 import struct
 from collections.abc import Iterator
@@ -14,8 +14,9 @@ SHORT_HEADER_BYTES, LONG_HEADER_BYTES = 24, 40
 RECORD_HEADER = struct.Struct("=I12xBB6x")  # length, info, resource manager
 XLOG, TRANSACTION = 0, 1
 ONLINE_CHECKPOINT, RESTORE_POINT = 0x10, 0x70
-TRANSACTION_ENDS = (0x00, 0x20, 0x30, 0x40)  # commit and abort, also of a prepared one
-# The sizes of the headers between a record's own header and its data, by first byte. No record with a time refers to a block.
+TRANSACTION_ENDS = (0x00, 0x20, 0x30, 0x40)  # the record types for commit and abort, of plain and of prepared transactions
+# In a WAL record, sub-headers precede the data. HEADER_BYTES gives each one's size by its first byte, and SHORT_DATA or LONG_DATA marks the
+# last one. Sub-headers for data blocks are not listed, because records with a timestamp have none.
 SHORT_DATA, LONG_DATA = 255, 254
 HEADER_BYTES = {SHORT_DATA: 2, LONG_DATA: 5, 253: 3, 252: 5}
 POSTGRESQL_EPOCH_MICROSECONDS = 946_684_800_000_000
@@ -27,7 +28,7 @@ logger = logging.getLogger(__name__)
 class Times:
     """The times found in a segment. Each is 0 if the segment has none."""
     last_commit: float = 0  # the time of the last commit or abort record
-    latest: float = 0  # no commit in later WAL was acknowledged before it
+    latest: float = 0  # the newest commit, restore point or checkpoint time; no commit acknowledged by then is in a later segment
 
 
 def aligned(length: int) -> int:
@@ -40,14 +41,15 @@ def first_record_from(position: int, segment_bytes: int) -> int:
 
 
 def runs_of_records(segment: bytes, position: int) -> Iterator[bytes]:
-    """Yields runs of records without page headers. It stops at a page with another position, which is recycled or empty."""
+    """Yields the segment's records, without page headers, in chunks that each begin with a whole record. `position` is the segment's WAL
+    position. It stops at a recycled or empty page, whose header has the wrong position."""
     parts: list[bytes] | None = None
     for offset in range(0, len(segment) - PAGE_BYTES + 1, PAGE_BYTES):
         _, flags, _, page_position, continued = PAGE_HEADER.unpack_from(segment, offset)
         if page_position != position + offset:
             break
         content = segment[offset + (LONG_HEADER_BYTES if flags & HAS_LONG_HEADER else SHORT_HEADER_BYTES):offset + PAGE_BYTES]
-        if not flags & CONTINUES_RECORD:  # this also happens after a crash, which can leave the previous record unfinished
+        if not flags & CONTINUES_RECORD:  # a new chunk starts, even if a crash left the previous record unfinished
             yield b"".join(parts or ())
             parts = [content]
         elif parts is not None:
@@ -85,8 +87,8 @@ def moment_in(content: bytes) -> float:
 
 
 def times_in(segment: bytes, position: int) -> Times:
-    """Returns the times of the segment that starts at `position`. A shutdown checkpoint does not count, because a former primary writes one
-    after its crash, when its successor has long been taking commits."""
+    """Returns the timestamps of the segment that starts at `position`. Shutdown checkpoints are ignored. A crashed primary can write one
+    long after a failover, and its time would wrongly suggest that this WAL has all commits up to then."""
     if not (layout := binary_formats.wal_format_of(segment)):
         if magic := binary_formats.magic_of(segment):
             logger.warning("WAL has the unknown format %04X: only the moments of backups and the end of the archive can be restored", magic)
@@ -103,7 +105,7 @@ def times_in(segment: bytes, position: int) -> Times:
 
 
 def may_have_commit(segment: bytes, position: int) -> bool:
-    """Whether the segment may contain a commit. A record that began in the previous segment could be one."""
+    """Whether the segment may contain a commit. A record that continues from the previous segment is assumed to be a commit."""
     if binary_formats.magic_of(segment) and not binary_formats.wal_format_of(segment):
         return True
     if len(segment) >= PAGE_HEADER.size and PAGE_HEADER.unpack_from(segment)[1] & CONTINUES_RECORD:

@@ -1,5 +1,5 @@
-"""`whenStalled: KeepWAL`: the primary refuses writes before the WAL that waits for the archive fills its volume. A full volume would
-crash it, and each successor would follow, because they share the repository."""
+"""Implements `whenStalled: KeepWAL`: while archiving is stalled, the primary refuses writes before unarchived WAL fills its volume. A full
+volume would crash the primary, and then each new primary, because all members archive to the same backup repository."""
 import contextlib
 import enum
 import logging
@@ -17,12 +17,14 @@ from ..patching import Method, after_start, patch
 from . import backlog
 
 POLL_SECONDS, CLOSE_POLL_SECONDS = 1, 0.1
-BEHIND_SECONDS = 10  # a healthy archive takes a segment sooner
-RESUME_FACTOR = 1.5  # so that a slow repository does not switch writes on and off with each segment
-# The settings that stop writes. archive_timeout would take a whole segment each minute, and autovacuum could write as much as the
-# application. Subscriptions ignore the first setting, so the last one keeps their workers from starting again.
+BEHIND_SECONDS = 10  # a healthy archive accepts a WAL segment within this time
+RESUME_FACTOR = 1.5  # writes stop when free space is below a reserve. To avoid flapping, they resume only at 1.5 times that reserve.
+# The settings that stop writes. archive_timeout is off because it uses up a WAL segment each minute. Autovacuum is off because it can write
+# as much as the application. Subscriptions ignore read-only mode, so END_SUBSCRIPTIONS terminates their workers, and the long retry
+# interval delays their restart.
 READ_ONLY = {"default_transaction_read_only": "on", "archive_timeout": "0", "autovacuum": "off", "wal_retrieve_retry_interval": "1h"}
-# The first copy of a table is ended only if it must be: PostgreSQL cannot resume one that has just dropped its slot.
+# Terminates subscription workers. The parameter says whether to include workers that are making a table's initial copy. Those are spared at
+# first, because they cannot resume if they are terminated just after dropping their replication slot.
 END_SUBSCRIPTIONS = "SELECT pg_terminate_backend(pid) FROM pg_stat_subscription WHERE pid IS NOT NULL AND (relid IS NULL OR %s)"
 REJECT_CLIENTS = "host all all all reject"
 END_SESSIONS = ("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE backend_type = 'client backend' AND "
@@ -32,7 +34,8 @@ logger = logging.getLogger(__name__)
 
 
 class Step(enum.IntEnum):
-    """The stages of a write stop. A client can override READ_ONLY, as Go's lib/pq does with each BEGIN, so two more may follow."""
+    """The stages of stopping writes, as space runs out. Clients can override READ_ONLY, as Go's lib/pq does in each BEGIN. So END_WRITERS
+    also terminates sessions that write, and NO_CLIENTS also rejects the application's connections."""
     OPEN = 0
     READ_ONLY = 1
     END_WRITERS = 2
@@ -46,7 +49,7 @@ def step_for(present: Step, room: int, reserve: int) -> Step:
 
 
 def with_rejected_clients(rules: list[str]) -> list[str]:
-    """Inserts the rule that rejects clients after the rules for replication and for the bundle's own roles."""
+    """Returns the pg_hba rules with REJECT_CLIENTS inserted after the rules for replication and for the operator's own roles."""
     first = next((index for index, rule in enumerate(rules) if rule.startswith("host") and rule.split()[1:3] == ["all", "all"]), len(rules))
     return [*rules[:first], REJECT_CLIENTS, *rules[first:]]
 
@@ -56,7 +59,7 @@ class WriteStop:
         self._data = data
         self._step = Step.OPEN
         self._since: int | None = None
-        self._held_bytes = 0  # WAL that waits, or has waited and stays until the next checkpoint
+        self._held_bytes = 0  # the size of unarchived WAL, plus archived WAL that stays until the next checkpoint
         self._checkpoint: threading.Thread | None = None
         self._rejects_clients = False
 
@@ -72,7 +75,8 @@ class WriteStop:
             self._held_bytes = waiting_bytes
 
     def _free_archived(self, waiting_bytes: int, room: int) -> None:
-        """Starts a checkpoint if needed. PostgreSQL removes archived segments only then, and may not run one in time by itself."""
+        """Starts a checkpoint if WAL that is already archived takes too much space. Only a checkpoint deletes that WAL, and PostgreSQL's
+        next regular checkpoint may come too late."""
         archived = self._held_bytes - waiting_bytes
         is_due = archived >= max(room // 2, backlog.LEAST_LIMIT_BYTES) or (self._step and archived and not waiting_bytes)
         if is_due and not (self._checkpoint and self._checkpoint.is_alive()):
@@ -80,7 +84,7 @@ class WriteStop:
             self._checkpoint.start()
 
     def _measure(self, ha: Any) -> Step:
-        """Returns the step that the free space calls for. If data rather than waiting WAL fills the volume, writes go on."""
+        """Returns the Step that the free space calls for. Only a backlog of WAL stops writes, and a volume full of table data does not."""
         waiting = backlog.measure(self._data)
         self._held_bytes = max(self._held_bytes, waiting.bytes)
         usual = backlog.reserve_of(os.path.dirname(self._data))
@@ -88,7 +92,8 @@ class WriteStop:
         self._free_archived(waiting.bytes, room)
         own = step_for(self._step, room, min(usual, self._held_bytes) if self._held_bytes >= backlog.LEAST_LIMIT_BYTES else 0)
         is_behind = len(waiting.markers) > 1 or time.time() - (waiting.since or time.time()) > BEHIND_SECONDS
-        # A former primary has the only copy of its WAL, and needs room to follow.
+        # A former primary may hold the only copy of some unarchived WAL. If that WAL fills its volume, it has no room to replicate new
+        # writes. In that case this primary stops writes too, as long as archiving is behind.
         others = [contract.parse(contract.Tags, member.tags) for member in ha.cluster.members if member.name != ha.state_handler.name]
         return max(own, Step.READ_ONLY) if is_behind and any(tags.wal_fills_volume for tags in others) else own
 
@@ -115,13 +120,14 @@ class WriteStop:
                     is_restarting = bool(self._step) and ha.is_leader() and ha.state_handler.state != "running"
                     self._follow(ha, is_restarting or applies(ha))
                 if self._held_bytes and shutil.disk_usage(volume).free < 2 * backlog.reserve_of(volume):
-                    pause = max(CLOSE_POLL_SECONDS, min(10 * (time.monotonic() - started), POLL_SECONDS))  # a long backlog is slow to list
+                    # Check more often when space is low. Listing many WAL files is slow, so the pause grows with the check's duration.
+                    pause = max(CLOSE_POLL_SECONDS, min(10 * (time.monotonic() - started), POLL_SECONDS))
             except Exception:
                 logger.exception("cannot compare the waiting WAL with the room on the volume")
             time.sleep(pause)
 
     def install(self, ha_class: Any, config_handler: Any, applies: Callable[[Any], bool]) -> None:
-        """`applies` returns whether this member is a primary that has to keep its WAL."""
+        """Hooks into Patroni and starts watching the volume. `applies` returns whether this member is a primary that must keep its WAL."""
         def write_rules(write: Method, handler: Any) -> Any:
             is_written, rejects = write(handler), self._step == Step.NO_CLIENTS
             if is_written and rejects:

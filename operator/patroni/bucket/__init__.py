@@ -1,1 +1,1 @@
-"""The bucket for uploads: versitygw on a volume."""
+"""The S3 bucket for an application's uploads. The S3 gateway versitygw serves it from a volume."""

@@ -1,10 +1,10 @@
-"""Watches one request and its response for the cases in which versitygw would lose or mix files.
+"""Checks one HTTP request and its response for cases in which the S3 gateway, versitygw, would lose a file or mix two versions of one.
 
 versitygw closes a connection after one response, so only the first request matters. Bytes are checked before they are passed on."""
 import re
 import urllib.parse
 
-# versitygw refuses more than 8 KiB of headers, and more than 20 KiB of form fields before the file.
+# How much of a request is checked. It covers versitygw's limits: 8 KiB of headers plus 20 KiB of form fields before the uploaded file.
 WATCHED_BYTES = 29 << 10
 HEAD_END = re.compile(rb"\n\r?\n")
 KEY_FIELD = re.compile(rb'(?i);\s*name=(?:"key"|key(?![^;\s]))')
@@ -26,7 +26,7 @@ class Refusal(Exception):
 
 
 class FileChanged(Exception):
-    """The response is a range of a different version than If-Range names. `request` is the request for the whole file."""
+    """The file has changed since the version that If-Range names. `request` is the same request without Range, to be sent instead."""
 
     def __init__(self, request: bytes) -> None:
         self.request = request
@@ -42,11 +42,11 @@ class Exchange:
         self.unchecked = b""
         self.room = WATCHED_BYTES
         self.delimiter = b""  # a form's multipart delimiter, set once the request's head has been checked
-        self.resumption = b""  # the head of a request with If-Range, until its response has been checked
-        self.held = b""  # the start of that response
+        self.resumption = b""  # the headers of a request with If-Range, kept until the response is checked
+        self.held = b""  # the response bytes that are held back until its headers are complete
 
     def check_request(self, data: bytes) -> None:
-        """Takes the client's next bytes. Raises Refusal."""
+        """Checks the next bytes of the client's request. Raises Refusal if the request must not be passed on."""
         if self.room <= 0:
             return
         self.unchecked += data[:self.room]
@@ -69,7 +69,7 @@ class Exchange:
         headers = headers_of(head)
         if method in (b"PUT", b"POST") and b"//" in urllib.parse.unquote_to_bytes(re.sub(rb"^https?://", b"", path)):
             raise Refusal(EMPTY_SEGMENT)
-        # versitygw ignores both headers, and would replace the file with the part.
+        # Partial writes are refused, because versitygw ignores both headers and would replace the whole file with the part.
         if method == b"PUT" and (b"content-range" in headers or WRITE_OFFSET in headers or WRITE_OFFSET + b"=" in query.lower()):
             raise Refusal(PARTIAL_WRITE)
         if method == b"POST" and (boundary := BOUNDARY.search(headers.get(b"content-type", b""))):
@@ -78,7 +78,7 @@ class Exchange:
             self.resumption = head
 
     def checked_response(self, data: bytes, has_ended: bool) -> bytes:
-        """Takes the gateway's next bytes, and returns those that the client may get. Raises FileChanged."""
+        """Returns the response bytes that may be passed on to the client. Raises FileChanged if the file no longer matches If-Range."""
         if not self.resumption:
             return data
         self.held += data
@@ -86,7 +86,7 @@ class Exchange:
         if not end and not has_ended:
             return b""
         request, response, self.resumption, self.held = self.resumption, self.held, b"", b""
-        # A date never matches, because two versions can have the same one.
+        # Only an ETag in If-Range can match. A date cannot, because two versions of a file can have the same date.
         is_same = end is not None and headers_of(response[:end.start()]).get(b"etag") == headers_of(request)[b"if-range"]
         if response.startswith((b"HTTP/1.1 206", b"HTTP/1.1 416")) and not is_same:
             raise FileChanged(re.sub(rb"(?im)^range[ \t]*:.*\n", b"", request))

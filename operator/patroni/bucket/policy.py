@@ -1,10 +1,10 @@
-"""The bucket's policy, which only the operator sets. The application has all its rights from the policy, so one that it wrote could
-lock it out, or publish its files."""
+"""The bucket's access policy, which only the operator may set. A policy written by the application could lock the application out, or
+publish its files."""
 import json
 
 ARN = "arn:aws:s3:::"
 RESERVED_ACTIONS = ["s3:PutBucketPolicy", "s3:DeleteBucketPolicy", "s3:DeleteBucket", "s3:PutBucketObjectLockConfiguration"]
-# Keys that name the bucket's own folder, or versitygw's folder for uploads in progress.
+# Keys that the application must not write: the bucket's own folder, and the S3 gateway's (versitygw) folder for unfinished uploads.
 RESERVED_KEYS = ["*/", "*/.sgwtmp", "*/.sgwtmp/*"]
 
 
@@ -13,7 +13,8 @@ def statement(effect: str, principal: str, actions: list[str], resources: list[s
 
 
 def document(name: str, key_id: str, public_prefixes: list[str]) -> bytes:
-    """Returns the policy. The application's statements name no bucket, so they also hold under the bucket's earlier names."""
+    """Returns the policy as JSON. The rules for the application's access key, `key_id`, match any bucket name, because pods of the previous
+    release still use the old name after the bucket is renamed."""
     statements = [statement("Allow", key_id, ["s3:*"], ["*"]), statement("Deny", key_id, RESERVED_ACTIONS, ["*"]),
                   statement("Deny", key_id, ["s3:PutObject", "s3:DeleteObject"], RESERVED_KEYS)]
     if public_prefixes:

@@ -1,7 +1,7 @@
-"""Passes TCP connections on to versitygw, limits their number, and notices when the gateway is nearly full.
+"""A TCP relay in front of versitygw, the S3 gateway. It limits the number of connections, and warns when that limit is near.
 
-The relay also keeps the sockets' buffers small, for which versitygw has no option. A paused download would otherwise hold megabytes of
-the pod's memory. exchange.py says which requests are refused or repeated."""
+The relay also keeps the sockets' buffers small, for which versitygw has no option. A paused download would otherwise hold megabytes of the
+pod's memory. exchange.py checks each request and response."""
 import contextlib
 import resource
 import selectors
@@ -16,7 +16,7 @@ LINGER_SECONDS = 5  # how long the client may be silent after the gateway has st
 KEEPALIVE_SECONDS = 15
 SPARE_FILES = 64  # file descriptors reserved for the status port
 NEARLY_FULL, REPORT_SECONDS = 0.8, 60
-SLOW_DOWN = b"HTTP/1.1 503 "  # the gateway's answer beyond --max-requests
+SLOW_DOWN = b"HTTP/1.1 503 "  # how versitygw's response starts when it has more than --max-requests requests
 
 
 class Side:
@@ -50,7 +50,7 @@ class Side:
 
 
 class Link:
-    """A client's connection, and the one to the gateway that belongs to it."""
+    """A client's connection and the matching connection to the S3 gateway."""
 
     def __init__(self, client: socket.socket, gateway: socket.socket) -> None:
         self.client, self.gateway = Side(client), Side(gateway)
@@ -73,7 +73,7 @@ class Link:
                 self.check(data)
             other.send(data)
             if side.ended:
-                # Closing with a part of a refused upload unread could destroy the response.
+                # Only the sending direction is closed. A full close with unread upload data could make the client lose the response.
                 with contextlib.suppress(OSError):
                     other.socket.shutdown(socket.SHUT_WR)
 
@@ -81,7 +81,7 @@ class Link:
         try:
             self.exchange.check_request(data)
         except Refusal as refusal:
-            # The gateway stores nothing of an incomplete request. The rest of the upload is discarded.
+            # Cutting off the gateway is safe, because it stores nothing of an incomplete request. The rest of the upload is discarded.
             self.gateway.ended = self.gateway.broken = True
             with contextlib.suppress(OSError):
                 self.gateway.socket.shutdown(socket.SHUT_RDWR)
@@ -107,10 +107,10 @@ def listen(port: int) -> socket.socket:
 def connect(address: tuple[str, int]) -> socket.socket:
     out = socket.socket()
     out.setblocking(False)
-    # Small segments also keep the gateway's send buffer small.
+    # A small receive buffer and small TCP segments limit memory use. Small segments also keep the gateway's send buffer small.
     out.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, CHUNK_BYTES // 4)
     out.setsockopt(socket.IPPROTO_TCP, socket.TCP_MAXSEG, SEGMENT_BYTES)
-    out.connect_ex(address)  # a failure shows in the first read
+    out.connect_ex(address)  # a failed connection is noticed at the first read
     return out
 
 
@@ -139,14 +139,14 @@ class Relay:
         with contextlib.suppress(OSError):
             client = self.listener.accept()[0]
             if len(self.links) >= self.most_links:
-                client.close()  # waiting clients would fill the backlog, and the readiness probe would fail
+                client.close()  # left waiting, excess clients would fill the listen backlog and fail the readiness probe
                 return
             link = Link(client, connect(self.gateway))
             self.links.add(link)
             self.watch(link)
 
     def watch(self, link: Link) -> None:
-        """Updates the events to wait for. A side is read only when the other side has taken all earlier data."""
+        """Updates the socket events to wait for. A socket is read only after its earlier data has been sent on to the other socket."""
         if link.was_refused or len(self.links) >= NEARLY_FULL * self.most_links:
             link.was_refused, self.warn_until = False, time.monotonic() + REPORT_SECONDS
         is_over = link.is_over()
@@ -163,7 +163,7 @@ class Relay:
                 self.links.discard(link)
 
     def ask_again(self, link: Link, request: bytes) -> None:
-        """Replaces the link's connection to the gateway, whose response is not wanted."""
+        """Discards the gateway's response, and sends `request` on a new connection to the gateway."""
         self.selector.unregister(link.gateway.socket)
         link.gateway.socket.close()
         link.gateway.events = 0

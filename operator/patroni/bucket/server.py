@@ -1,8 +1,9 @@
-"""The program of the bucket's pod: prepares the volume and the application's key, runs versitygw, and answers GET /status.
+"""The program of the bucket's pod: prepares the volume and the application's key, runs the S3 gateway versitygw, and answers GET /status.
 
     python3 -I -m scalableapp.bucket.server VOLUME NAME GATEWAY --port :PORT --max-requests N [OPTION...]
 
-The relay listens on PORT, and versitygw on loopback. The variable PUBLIC_PREFIXES may have a JSON list."""
+GATEWAY and the rest are versitygw's command line. A TCP proxy (relay.py) listens on PORT, and forwards to versitygw on loopback. The
+environment variable PUBLIC_PREFIXES can hold a JSON list of the key prefixes that are public."""
 import errno
 import json
 import os
@@ -20,7 +21,8 @@ from . import policy, relay
 from . import volume as volumes
 
 RETRY_SECONDS = 5
-# --max-requests follows the memory limit, and this leaves 32 KiB for each connection.
+# The relay accepts at most --max-requests times this many connections. The operator sets --max-requests to one per 2 MiB of the pod's
+# memory, which leaves 32 KiB for each connection.
 CONNECTIONS_PER_REQUEST = 64
 GATEWAY_ADDRESS = ("127.0.0.1", 7071)
 
@@ -31,7 +33,7 @@ def set_policy_later(volume: str, document: bytes) -> None:
 
 
 def prepare(volume: str, name: str, key_id: str, report: dict[str, Any]) -> None:
-    """Prepares the volume. After an error it retries instead of exiting, so that the operator can ask what is wrong."""
+    """Prepares the volume. After an error it retries instead of exiting, so that the operator can read the error from GET /status."""
     document = policy.document(name, key_id, json.loads(os.environ.get("PUBLIC_PREFIXES", "[]")))
     while True:
         try:
@@ -54,7 +56,7 @@ def start_gateway(command: list[str], volume: str, key_id: str, key: str) -> sub
     # The role `user` can neither create buckets nor use the admin API.
     account = {"access": key_id, "secret": key, "role": "user"}
     paths.write_private("accounts/users.json", json.dumps({"accessAccounts": {key_id: account}}))
-    # versitygw needs a root key. Nothing uses it, so nobody learns it.
+    # versitygw requires a root key. Nothing uses that key, so it is random and never stored.
     root = {"ROOT_ACCESS_KEY": os.urandom(10).hex(), "ROOT_SECRET_KEY": os.urandom(32).hex()}
     # The gateway is alone on its volume, so its locks can be in memory. With lock files it would not start on a full volume.
     storage = ["posix", "--bucketlinks", "--fsync", "--object-lock-mode", "local", os.path.join(volume, "buckets")]
@@ -68,7 +70,8 @@ def gateway_listens() -> bool:
 
 
 def serve(port: int, most_requests: int, gateway: subprocess.Popen[bytes], report: dict[str, Any]) -> None:
-    """Runs the relay. Its port is open only while the gateway's is, which the readiness probe and the balancers' retries rely on."""
+    """Runs the TCP relay. Its port is open only while versitygw listens. At other times a connection must be refused, so that the readiness
+    probe fails and the load balancers retry."""
     stop = threading.Event()
     signal.signal(signal.SIGTERM, lambda *_: stop.set())
     while gateway.poll() is None and not stop.is_set() and not gateway_listens():
@@ -93,7 +96,7 @@ def main(volume: str, name: str, *command: str) -> int:
     key_id, key = paths.secret("bucket", "access-key-id"), paths.secret("bucket", "secret-access-key")
     if not key_id or not key:
         sys.exit("The bucket's Secret lacks `access-key-id` or `secret-access-key`: delete it, and the operator creates it again")
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))  # as process 1, it would otherwise ignore SIGTERM
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))  # process 1 ignores SIGTERM unless it has a handler
     report: dict[str, Any] = {}
     http_api.serve({"GET /status": lambda _: (200, {**report, "usedPercent": volumes.used_percent(volume),
                                                     "restoreUnfinished": restore_is_unfinished(volume)})})

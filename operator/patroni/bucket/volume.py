@@ -1,16 +1,16 @@
-"""The bucket's volume. `files` has the objects, and `buckets` a link to it for each name that the bucket has had.
+"""Sets up the volume of the application's S3 bucket. The folder `files` has the objects. Each name the bucket has had is a symlink to it.
 
-A new `bucket.path` therefore moves nothing, and pods of the previous release keep working under the old name."""
+Renaming the bucket with `bucket.path` therefore moves no files, and pods of the previous release keep working under the old name."""
 import contextlib
 import errno
 import json
 import os
 
-OWNER_ATTRIBUTE = "user.acl"  # where versitygw keeps a bucket's owner
+OWNER_ATTRIBUTE = "user.acl"  # the extended attribute in which versitygw stores a bucket's owner
 POLICY_ATTRIBUTE = "user.policy"
-# No account has this name. versitygw always lets a bucket's owner replace the policy, so the application must not be the owner.
+# The bucket's owner, a name that no account has. The application must not be the owner, because an owner may replace the access policy.
 FINAL_OWNER = "operator"
-PERCENT_STEP = 5  # so that the application's status does not change with every upload
+PERCENT_STEP = 5  # usage is reported in steps, so that the status does not change with every upload
 LEAST_FREE_BYTES = 16 << 20
 
 
@@ -26,8 +26,8 @@ def _set_owner(files: str, owner: str) -> None:
 
 
 def set_policy(volume: str, policy: bytes) -> bool:
-    """Sets the policy and the final owner. Returns False if the volume is too full for that, unless an outdated policy would stay in
-    force. The bucket has to start then, so that files can be deleted."""
+    """Sets the bucket's access policy, and makes FINAL_OWNER its owner. On a full volume it returns False, so that the S3 gateway can start
+    and files can be deleted. But if it cannot replace an existing policy, it raises, because the outdated policy would stay in force."""
     files = os.path.join(volume, "files")
     try:
         _ensure_attribute(files, POLICY_ATTRIBUTE, policy)
@@ -45,7 +45,7 @@ def set_policy(volume: str, policy: bytes) -> bool:
 
 
 def prepare(volume: str, name: str, key_id: str) -> None:
-    """Writes only what is missing, so that the gateway also starts on a full volume."""
+    """Creates the bucket's folder and link. It writes only what is missing, so that the S3 gateway also starts on a full volume."""
     files = os.path.join(volume, "files")
     link = os.path.join(volume, "buckets", name)
     os.makedirs(files, exist_ok=True)

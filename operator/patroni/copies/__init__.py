@@ -1,4 +1,4 @@
-"""The database's part in `kubectl scalableapp copy`. Each database is named after its owner."""
+"""The database side of `kubectl scalableapp copy`. This package assumes that each database has the same name as its owner role."""
 import json
 import sys
 from collections.abc import Callable
@@ -12,7 +12,7 @@ from ..mover.source import text_of
 
 
 def run_program(program: Callable[[], dict[str, Any] | None]) -> None:
-    """Runs a program and prints its result for the plugin as one line of JSON. That goes to stderr, because stdout may carry data."""
+    """Runs `program`, and prints its result for the plugin as one line of JSON on stderr, because stdout may carry the dump."""
     try:
         programs.find()
         answer = program() or {}

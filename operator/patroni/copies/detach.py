@@ -1,7 +1,7 @@
-"""Takes from a restored copy what would let it act as its source: passwords, subscriptions, logins at foreign servers and cron jobs.
+"""Cuts off a copy (an application restored from another one's backup, `spec.copy`) from the systems that the original uses.
 
-It runs in the private server of the recovery, before any client or worker could use them. It changes the catalogs directly, because
-DDL would fire the event triggers of the source."""
+It clears passwords and foreign server logins, and disables subscriptions and cron jobs. This runs in the temporary recovery server, before
+any client or worker could use them. It changes the catalogs directly, because DDL would fire the restored event triggers."""
 import os
 
 from .. import sql
@@ -13,12 +13,13 @@ HAS_CRON = ("SELECT FROM pg_extension e JOIN pg_depend ON refobjid = e.oid AND d
 
 
 def if_copy() -> None:
-    """Detaches the data if this application is a copy. The members then set its own passwords, as after any restore."""
+    """Disconnects the restored data from its source if this application is a copy. The copy later gets new passwords, as after any
+    restore."""
     if not os.environ.get(IS_COPY):
         return
     with recovery.superuser() as cursor:
         cursor.execute("UPDATE pg_authid SET rolpassword = NULL WHERE rolpassword IS NOT NULL")
-        # The mover's subscriptions have no password, and the mover removes them itself.
+        # The operator's own subscriptions (scalableapp_*) are skipped. They have no password, and the code that made them removes them.
         cursor.execute("UPDATE pg_subscription SET subenabled = false, subconninfo = '', subslotname = NULL "
                        "WHERE subname !~ '^scalableapp_'")
         cursor.execute("VACUUM FULL pg_authid, pg_subscription")

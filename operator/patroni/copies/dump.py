@@ -1,6 +1,7 @@
-"""python3 -m copies.dump DATABASE...: writes these databases of the server of `copies.source` to stdout (stream.py).
+"""python3 -m copies.dump DATABASE...: dumps databases for a copy of an application, from the backup that `copies.source` has restored.
 
-Nothing in the stream opens another system: it has no passwords, subscriptions, user mappings or scheduled jobs."""
+The dump goes to stdout in the format of stream.py. It omits passwords, subscriptions, user mappings and scheduled jobs, so that it gives no
+access to other systems."""
 import fcntl
 import json
 import os
@@ -31,7 +32,7 @@ NOT_COPIED = """
 
 
 def create_reader(cursor: Any, databases: list[str]) -> None:
-    """Creates the role for pg_dump. Reading a table can run its owner's functions, so that role must not be a superuser."""
+    """Creates the role that pg_dump logs in as. It is not a superuser, because reading a table can run its owner's functions."""
     if not sql.rows(cursor, "SELECT FROM pg_roles WHERE rolname = %s", READER):
         sql.run(cursor, "CREATE ROLE {0} LOGIN BYPASSRLS IN ROLE pg_read_all_data; ALTER ROLE {0} SET lo_compat_privileges = on", READER)
     for name in databases:
@@ -39,10 +40,10 @@ def create_reader(cursor: Any, databases: list[str]) -> None:
 
 
 def settings_of(cursor: Any, database: str, role: str | None, left_out: list[str]) -> environment.Settings:
-    """Returns the settings that the copy gets. For a role, these are only the ones that differ from the database's."""
+    """Returns the database's stored settings (ALTER DATABASE ... SET). With `role`, returns only those that ALTER ROLE adds or changes."""
     shared = environment.stored(cursor, database, None) if role else {}
     found = {key: value for key, value in environment.stored(cursor, database, role).items() if shared.get(key) != value}
-    keys = [key for key in found if "." in key]  # applications keep their keys in such settings, under any name
+    keys = [key for key in found if "." in key]  # custom settings are left out, because they may hold secrets
     left_out += [f"the setting {key} of {role or database}, which may be a key" for key in keys]
     return {key: value for key, value in found.items() if key not in keys}
 
@@ -74,7 +75,7 @@ def contents_of(wanted: list[str]) -> stream.Contents:
         roles, role_commands = reader.roles()
         settings = {name: {role: found for role in roles if role not in (name, privileges.STAND_IN) and
                            (found := settings_of(server, name, role, left_out))} for name in names}
-        # Removes the settings, which pg_dump would put into its archive. Nobody else uses this server.
+        # Deletes the stored settings, so that pg_dump does not put them into its archive. This is a temporary server that nobody else uses.
         server.execute("DELETE FROM pg_db_role_setting USING pg_database d WHERE d.oid = setdatabase AND datname = ANY(%s::name[])",
                        (names,))
         return stream.Contents(databases, sorted({*roles, *of_policies}), list(dict.fromkeys(left_out)), role_commands, commands,

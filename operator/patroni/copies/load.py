@@ -1,7 +1,7 @@
-"""python3 -m copies.load: loads the stream on stdin (stream.py) into the empty databases of this member, a copy's primary.
+"""python3 -m copies.load: runs on the primary of an application's copy, and loads the dump on stdin (stream.py) into its empty databases.
 
-The dump has the application's code, so it is restored by a login that has only the owner's privileges (mover/access.py). The source's
-owners and privileges are applied afterwards (privileges.py). A load that fails is undone."""
+Restoring a dump can run the application's SQL functions, so it uses a role with only the database owner's privileges (mover/access.py). The
+source's owners and privileges are applied afterwards (privileges.py). A load that fails is undone."""
 import contextlib
 import os
 import re
@@ -18,13 +18,13 @@ from .. import data_directory, logins, paths, sql
 from ..mover import Problem, access, catalog, contents, environment, later_tables, schema
 from . import run_program, scrub, stream
 
-RECORD = "copy-load"  # a file beside the data directory
+RECORD = "copy-load"  # the file beside the data directory that says whether a load has started or finished
 STARTED, DONE = "started", "done"
 LOCK = 0x636F7079
 SPARE, REPLACED = "scalableapp-new", "scalableapp-replaced"  # temporary database names during a change of locale
 OWNERS = ("SELECT DISTINCT rolname FROM pg_shdepend JOIN pg_roles r ON r.oid = refobjid JOIN pg_database d ON d.oid = dbid "
           "WHERE deptype = 'o' AND datname = current_database() AND r.oid >= 16384 AND NOT rolsuper")
-# Lines of `pg_restore --list` for what only a superuser may create, or what is created before.
+# The lines of `pg_restore --list` to skip: objects that only a superuser may create, or that are created before the restore.
 SKIPPED = re.compile(schema.KIND + r"((COMMENT - )?(EXTENSION|EVENT TRIGGER)|USER MAPPING) ")
 
 
@@ -35,7 +35,7 @@ def check_empty(name: str) -> None:
 
 
 def wipe(names: list[str]) -> None:
-    """Drops everything in the databases. The agent then gives the declared roles their default privileges again."""
+    """Drops everything in the databases. declared_objects.py later gives the spec's roles their default privileges again."""
     for name in names:
         with sql.superuser(name) as cursor:
             if sql.rows(cursor, "SELECT FROM pg_roles WHERE rolname = %s", access.worker_of(name)):
@@ -47,8 +47,8 @@ def wipe(names: list[str]) -> None:
 
 
 def take_locale(cursor: Any, name: str, locale: access.Locale) -> None:
-    """Recreates an empty database with the source's locale, which can differ from the spec after an import. The two databases swap names in
-    one transaction, because the agent would create a missing one."""
+    """Recreates an empty database with the source's locale, which can differ from the spec after an import. The old and the new database
+    swap names in one transaction, because declared_objects.py would recreate a database that is missing for a moment."""
     if locale and locale != access.locale_of(cursor, name):
         for leftover in (SPARE, REPLACED):
             sql.run(cursor, "DROP DATABASE IF EXISTS {}", leftover)
@@ -73,7 +73,7 @@ def create_extensions(database: stream.Database, target: access.Database) -> Non
                 sql.run(owner, "CREATE SCHEMA {}", space)
             sql.run(owner if found[0][0] and not of_superuser else superuser, "CREATE EXTENSION {} SCHEMA {}", name, space)
         contents.let_worker_use_extensions(superuser, target.owner, "ALL")
-        # The dump has these rows, and an earlier attempt may have left them.
+        # The dump has the user's rows of tables that belong to extensions. Delete such rows, as an earlier attempt may have loaded them.
         owner.execute("RESET ROLE")
         for name, table in reversed(contents.extension_tables(owner).items()):
             if table.condition is not None:
@@ -106,14 +106,14 @@ def restore_data(blocks: Iterable[bytes], target: access.Database) -> None:
             errors.seek(0)
             why = re.findall("error: (.*)", errors.read().decode(errors="replace")) or [f"exit code {process.returncode}"]
             raise Problem(f"cannot load the rows of {target.name}: {why[0][:300]}")
-    for _ in blocks:  # pg_restore need not read the end of its archive
+    for _ in blocks:  # skips the rest of the archive, which pg_restore may leave unread
         pass
 
 
 def apply_access(cursor: Any, database: stream.Database, found: stream.Contents) -> None:
     """Sets the owners, privileges and settings. None of these commands runs the application's code."""
     for commands in found.privileges.get(database.name, []):
-        # The copy has the default version of each extension, which may lack an object.
+        # Missing objects are ignored: the copy has each extension's default version, which may lack an object of the source's version.
         with contextlib.suppress(psycopg2.errors.UndefinedTable, psycopg2.errors.UndefinedFunction):
             cursor.execute(commands)
     for role in (None, database.name):
@@ -125,7 +125,7 @@ def apply_access(cursor: Any, database: stream.Database, found: stream.Contents)
 
 def load_database(database: stream.Database, found: stream.Contents, incoming: IO[bytes]) -> None:
     target = access.local(database.name, database.name)
-    with sql.superuser(target.name) as cursor:  # an earlier attempt, or NOINHERIT, may have taken the owner's access
+    with sql.superuser(target.name) as cursor:  # the owner may lack these privileges after a failed load, or if it has NOINHERIT
         sql.run(cursor, "GRANT ALL ON DATABASE {0} TO {0}; CREATE SCHEMA IF NOT EXISTS public AUTHORIZATION pg_database_owner; "
                         "GRANT ALL ON SCHEMA public TO {0}", target.name)
     create_extensions(database, target)
@@ -140,11 +140,11 @@ def load_database(database: stream.Database, found: stream.Contents, incoming: I
         restore_data(stream.receive(incoming), target)
         schema.run(*of_schema, "--section=post-data", "--jobs=2", dump)
     with sql.superuser(target.name) as cursor:
-        logins.hand_over_objects(cursor, access.worker_of(target.owner), target.owner)  # transfers the large objects
+        logins.hand_over_objects(cursor, access.worker_of(target.owner), target.owner)  # the loading role still owns the large objects
         for wrapper, in sql.rows(cursor, "SELECT fdwname FROM pg_foreign_data_wrapper"):
             sql.run(cursor, "REVOKE USAGE ON FOREIGN DATA WRAPPER {} FROM {}", wrapper, target.owner)
         apply_access(cursor, database, found)
-    # A new session is needed to get the database's settings.
+    # The database settings that were just stored take effect only in a new session.
     with scrub.maintenance(target.name) as cursor:
         views = [view for view in scrub.relations(cursor, "relkind = 'm'") if view.name in database.filled_views]
         scrub.refresh_views(cursor, target.name, views, "correct or drop that view in the source")
@@ -172,7 +172,7 @@ def load() -> dict[str, Any]:
         if not sql.rows(cursor, "SELECT pg_try_advisory_lock(%s)", LOCK)[0][0]:
             raise Problem("another load is running: wait for it to end")
         record = os.path.join(os.path.dirname(sql.rows(cursor, "SHOW data_directory")[0][0]), RECORD)
-        # By now the data may be masked and in use.
+        # A finished load is never repeated, because the data may already be masked and in use.
         if read_record(record) == DONE:
             return {"loadedBefore": True}
         found = stream.receive_contents(sys.stdin.buffer)

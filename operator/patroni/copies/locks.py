@@ -1,7 +1,7 @@
-"""python3 -m copies.locks DATABASE...: notes the locks that sessions take on the existing tables, until stdin ends.
+"""python3 -m copies.locks DATABASE...: records the locks that a migration takes on the existing tables, until stdin ends.
 
-pg_locks is read fifty times a second, which misses a short statement. So an event trigger also sends the locks of each DDL statement
-as notifications. They arrive at the commit, when the locks are released."""
+Polling pg_locks fifty times a second can miss a short statement, so an event trigger also reports each DDL statement's locks with NOTIFY.
+The notifications arrive at the commit, which releases the locks, so their arrival shows how long the locks were held."""
 import contextlib
 import logging
 import select
@@ -20,7 +20,7 @@ EVERY_SECONDS = 0.02
 # The lock modes, strongest first, with what each one blocks. Reads take weaker locks than these.
 BLOCKS = {"AccessExclusiveLock": "reads and writes", "ExclusiveLock": "writes", "ShareRowExclusiveLock": "writes", "ShareLock": "writes",
           "RowExclusiveLock": "writes to the same rows", "ShareUpdateExclusiveLock": "other schema changes"}
-# The event trigger's function runs with the privileges of the migration.
+# Creates the event triggers that report each DDL statement's locks. Their function runs with the privileges of the migration.
 TRIGGERS = f"""
     DROP SCHEMA IF EXISTS {SCHEMA} CASCADE;
     CREATE SCHEMA {SCHEMA};
@@ -72,7 +72,7 @@ class Watch:
         for (_, relation, mode), since in self._since.items():
             self._note(relation, mode, now - since)
         for notice in self.cursor.connection.notifies:
-            with contextlib.suppress(ValueError):  # any session may use the channel
+            with contextlib.suppress(ValueError):  # ignores malformed payloads, because any session may notify this channel
                 number, mode, start = notice.payload.split()
                 self._note(int(number), mode, now - float(start))
         del self.cursor.connection.notifies[:]
@@ -86,7 +86,7 @@ class Watch:
 def watching(database: str, gaps: list[str]) -> Iterator[Watch]:
     with sql.superuser(database) as cursor:
         watch = Watch(database, cursor)
-        if sql.untrusted_event_triggers(cursor):  # those triggers would run as the superuser in the DDL below
+        if sql.untrusted_event_triggers(cursor):  # creating TRIGGERS as the superuser would run the untrusted triggers with its privileges
             gaps.append(f"short locks in {database} may be missing, because it has an event trigger that no superuser owns")
             yield watch
             return

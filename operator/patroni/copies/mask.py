@@ -1,8 +1,9 @@
-"""The primary's part in the mask of a copy. As a program, it prints the rows that the mask has changed.
+"""Prepares a copied database for its mask, which is the user's job that anonymizes the data, and checks the mask's result.
 
-While the mask may run, `row_security` is off for every role, so a statement from which a policy would hide rows fails with any driver.
-Afterwards the tables themselves are compared, because PostgreSQL's statistics include changes that were never committed. A mask that
-changed no row has failed. After any other, the old values are removed (scrub.py)."""
+Before the mask, `row_security` is turned off for every role, so that a statement fails instead of skipping rows that a policy hides. After
+the mask, each table is compared with its earlier row count and hash. (PostgreSQL's statistics also count uncommitted changes, so they are
+not used.) If no row has changed, the mask has failed. Otherwise scrub.py removes the old values.
+Run as a program, this module prints the number of changed rows in each table."""
 import collections
 import json
 import os
@@ -29,10 +30,10 @@ CHANGED_NOTHING = ("the mask changed no row: check that it uses DATABASE_URL, co
 
 
 class Table(TypedDict):
-    name: str  # a partition has the name of its root table
+    name: str  # the table's name; for a partition, that of its root table
     columns: list[str]  # the column numbers
-    rows: int | None  # the number of rows from before the mask; None if the owner cannot read them
-    digest: str  # a hash of these columns in all rows
+    rows: int | None  # the number of rows written before the masking began; None if the owner cannot read them
+    digest: str  # a hash of the values of `columns` in all rows
 
 
 def record_path(cursor: Any, name: str) -> str:
@@ -40,7 +41,8 @@ def record_path(cursor: Any, name: str) -> str:
 
 
 def read_tables(database: str, transaction: int, before: dict[str, Table]) -> dict[str, Table]:
-    """Returns the tables by OID. Of a table in `before`, only the columns that it had then count."""
+    """Returns each table's row count and hash, by OID. The count includes only rows written before `transaction`. For a table in `before`,
+    the hash omits columns that were added since."""
     out: dict[str, Table] = {}
     with access.local(database, database).connect() as cursor:
         cursor.execute("SET search_path = pg_catalog, pg_temp; SET lock_timeout = '30s'")
@@ -90,7 +92,7 @@ def changes_in(database: str, before: dict[str, Table], after: dict[str, Table],
 
 
 def conclude(before: dict[str, Any]) -> dict[str, Any]:
-    """Returns the result for the plugin, or raises a Problem if the data must not be released."""
+    """Compares the tables with their state before masking, and returns the result. Raises Problem if the copy is not safe to use."""
     scrub.end_older_transactions()
     tables, warnings = [], list(before["warnings"])
     unchanged: dict[str, set[str]] = collections.defaultdict(set)
@@ -105,14 +107,15 @@ def conclude(before: dict[str, Any]) -> dict[str, Any]:
     for database in databases:
         scrub.scrub(database, unchanged[database])
     with sql.superuser() as cursor:
-        # The copy's own backups must not begin with a WAL segment that has old rows.
+        # Starts a new WAL segment, so that the copy's own backups do not begin with a segment that has unmasked rows.
         cursor.execute("SELECT pg_switch_wal()")
         cursor.execute("CHECKPOINT")
     return {"tables": tables, "warnings": list(dict.fromkeys(warnings))}
 
 
 def begin() -> None:
-    """Records the baseline and turns `row_security` off. A repeated mask keeps the first baseline, as rows may have changed since."""
+    """Saves each table's row count and hash, and turns `row_security` off. A retry keeps the saved values, because the mask may already
+    have changed rows."""
     with sql.superuser() as cursor:
         if not (sql.rows(cursor, IS_ON) and read_record(record_path(cursor, BEFORE))):
             write_record(record_path(cursor, BEFORE), json.dumps(read_before(cursor)))
@@ -120,7 +123,8 @@ def begin() -> None:
 
 
 def end() -> None:
-    """Checks the mask. `row_security` stays off until the end, so a member that restarts or is promoted meanwhile does not report Off."""
+    """Checks the mask's result, and only then resets `row_security`. After a restart or a failover, the check is skipped if the setting is
+    already reset, so the opposite order could leave the copy unchecked."""
     with sql.superuser() as cursor:
         if not sql.rows(cursor, IS_ON):
             return
@@ -133,7 +137,8 @@ def end() -> None:
 
 
 class Masking:
-    """The operator starts the mask when the tag is On, and releases the data when it is Off again."""
+    """Reports the masking state to the operator in `tag`. The operator starts the masking job when the state is On, and lets the
+    application use the copy when the state is Off again."""
 
     def __init__(self) -> None:
         self.tag = STARTING if os.environ.get(IS_COPY) else None

@@ -1,7 +1,8 @@
-"""Reads a source's roles, owners and privileges as commands for a streamed copy, into which the application's login restores all.
+"""Reads the roles, owners and privileges of a database server, and returns SQL that recreates them in a test copy of its databases.
 
-Row-level security and SECURITY DEFINER depend on who owns an object, so each object gets its owner back. The application's code must
-not run as a superuser, so STAND_IN takes the place of one. No role gets a login or a password."""
+One role restores the whole copy, and so owns every object at first. Row-level security and SECURITY DEFINER depend on the owner, so each
+object gets its original owner back. If that owner was a superuser, the role STAND_IN becomes the owner, because the application's code must
+not run as a superuser. No role gets LOGIN or a password."""
 import json
 from typing import Any
 
@@ -16,8 +17,8 @@ ROLES = "SELECT oid, rolname, rolsuper, rolinherit, rolbypassrls FROM pg_roles"
 MEMBERSHIPS = "SELECT roleid, member, to_jsonb(m) FROM pg_auth_members m ORDER BY 1, 2"
 ENTRIES = "(SELECT json_agg(json_build_array(grantee::int8, privilege_type, is_grantable)) FROM aclexplode({}))"
 IN_SCHEMA = r"nspname !~ '^(pg_|(information_schema|scalableapp_(guard|locks|policies))$)'"
-# Selects each object's kind for GRANT, name, column, owner, kind for ALTER ... OWNER (if it has its own owner) and ACL entries. A table
-# comes before its columns and its sequences.
+# Selects for each object: its kind as GRANT spells it, name, column, owner, its kind as ALTER ... OWNER spells it (null if the object has
+# no owner of its own), and ACL entries. A table comes before its columns and its sequences.
 OBJECTS = f"""
     SELECT kind, name, attname, owner, CASE WHEN NOT is_member THEN altered END, {ENTRIES.format("coalesce(acl, acldefault(code, owner))")}
     FROM (
@@ -49,11 +50,11 @@ DEFAULTS = f"""
     FROM pg_default_acl ORDER BY oid"""
 KINDS_OF_DEFAULTS = {"r": "TABLES", "S": "SEQUENCES", "f": "ROUTINES", "T": "TYPES", "n": "SCHEMAS", "L": "LARGE OBJECTS"}
 
-Entries = list[tuple[int, str, bool]]  # grantee, privilege, and whether it may be passed on
+Entries = list[tuple[int, str, bool]]  # grantee, privilege, and whether it has WITH GRANT OPTION
 
 
 class Reader:
-    """One instance reads all databases of a server, because they share their roles."""
+    """Reads roles and privileges. Use one instance for all databases of a server, because they share their roles."""
 
     def __init__(self, cursor: Any) -> None:
         self._cursor = cursor
@@ -69,7 +70,7 @@ class Reader:
         return not is_superuser and not restrictions.RESERVED_ROLES.fullmatch(name)
 
     def _grantee(self, role: int, database: str) -> str | None:
-        """Returns the role's quoted name in the copy, or None for a superuser and for a role that the bundle manages."""
+        """Returns the role's quoted name in the copy, or None for a superuser and for a role that the operator manages."""
         if role == 0:
             return "PUBLIC"
         name = self._roles[role][0]
@@ -93,11 +94,11 @@ class Reader:
         return [f"GRANT {', '.join(granted)} ON {on} TO {grantee}" for grantee, granted in privileges.items()]
 
     def of_database(self, cursor: Any, database: str) -> list[str]:
-        """Returns one text of commands for each object. `cursor` is the superuser's, in that database."""
+        """Returns one SQL string per object, which sets its owner and privileges. `cursor` is a superuser's cursor in `database`."""
         defaults = [row for row in sql.rows(cursor, DEFAULTS) if self._is_carried(row[0])]
         self._named.update(filter(self._is_carried, (role for role, in sql.rows(
             cursor, "SELECT DISTINCT r.oid FROM pg_roles r JOIN pg_policy ON r.oid = ANY(polroles)"))))
-        # By the copy's own default privileges, these roles have got privileges on whatever was restored.
+        # In the copy, default privileges give the roles in `holders` access to every restored object. That access is revoked first.
         others = {self._grantee(role, database) for *_, entries in defaults for role, _, _ in entries or []}
         holders = ", ".join(sorted(filter(None, {"PUBLIC", self._quoted(database), *others})))
         out = []
@@ -114,7 +115,8 @@ class Reader:
         return list(filter(None, out))
 
     def roles(self) -> tuple[list[str], list[str]]:
-        """Returns the roles that the databases have named with their groups, and the commands for their attributes and memberships."""
+        """Returns two lists: the names of the roles used in the databases read so far, including the roles they are members of, and the SQL
+        commands that set those roles' attributes and memberships."""
         memberships = sql.rows(self._cursor, MEMBERSHIPS)
         while groups := {group for group, member, _ in memberships if member in self._named and self._is_carried(group)} - self._named:
             self._named |= groups

@@ -1,8 +1,9 @@
-"""Removes the values that a mask has replaced from wherever PostgreSQL still has them: materialized views, dead rows with their index
-and TOAST entries, and the planner's statistics. A load fills its views and statistics with the same functions.
+"""Removes the original values that remain in a copied database after it was masked (anonymized): in materialized views, in dead rows with
+their index and TOAST entries, and in planner statistics. load.py uses the same functions to fill views and statistics.
 
-REFRESH, VACUUM and ANALYZE run the application's functions in a security-restricted operation, which cannot change the session's
-user back. So a superuser's session may run these commands, and no others, as each relation's owner."""
+The commands run in a superuser's session that switches to each relation's owner. That is safe only for REFRESH, VACUUM and ANALYZE: they
+call the application's functions in PostgreSQL's "security-restricted operation" mode, where a function cannot switch back to the
+superuser."""
 import contextlib
 import time
 from collections.abc import Collection, Iterator
@@ -40,7 +41,7 @@ def is_transient(error: psycopg2.Error) -> bool:
 
 
 def end_older_transactions() -> None:
-    """Returns when no snapshot can see a row that is dead now. Until then, VACUUM FULL would copy such rows into the new file."""
+    """Waits until no snapshot can see the rows that are dead now. Until then, VACUUM FULL would copy such rows into the new file."""
     with sql.superuser() as cursor:
         for database, name in sql.rows(cursor, "SELECT database, gid FROM pg_prepared_xacts"):
             with sql.superuser(database) as there:
@@ -55,9 +56,9 @@ def end_older_transactions() -> None:
 
 @contextlib.contextmanager
 def maintenance(database: str) -> Iterator[Any]:
-    """Yields the superuser's cursor for the functions below."""
+    """Yields a superuser's cursor that is set up for REFRESH, VACUUM and ANALYZE."""
     with sql.superuser(database) as cursor:
-        # Event triggers would run outside the restricted operation.
+        # Replica mode disables event triggers, whose functions could otherwise switch the session back to the superuser.
         cursor.execute("SET session_replication_role = replica; SET row_security = on; SET lock_timeout = '60s'; "
                        "SET idle_session_timeout = 0; SET idle_in_transaction_session_timeout = 0; "
                        "SET default_transaction_isolation = 'read committed'")
@@ -67,7 +68,8 @@ def maintenance(database: str) -> Iterator[Any]:
 
 
 def relations(cursor: Any, condition: str) -> list[Relation]:
-    """Returns the matching relations. A superuser's get no settings, because the application can choose those of its database."""
+    """Returns the relations that match the SQL `condition` on pg_class, each with its owner's session settings. An owner who is a superuser
+    gets none, because the application could use ALTER DATABASE to choose settings for the superuser's session."""
     found = sql.rows(cursor, RELATIONS.format(condition))
     restricted = {name for name, in sql.rows(cursor, "SELECT lower(name) FROM pg_settings WHERE context <> 'user'")}
     settings = {}
@@ -89,7 +91,7 @@ def run_as_owner(cursor: Any, command: str, relation: Relation) -> None:
 
 @contextlib.contextmanager
 def failing_as(what: str, remedy: str) -> Iterator[None]:
-    """Reports only the class of an error, because its text may quote a row."""
+    """Turns a permanent database error into a Problem. The Problem names only the error's class, as the error's text may quote a row."""
     try:
         yield
     except errors.DiskFull:
@@ -101,8 +103,9 @@ def failing_as(what: str, remedy: str) -> Iterator[None]:
 
 
 def refresh_views(cursor: Any, database: str, waiting: list[Relation], remedy: str) -> None:
-    """Refreshes the views in one transaction, so that a failure leaves none empty. The catalog does not show what a view reads through a
-    function, so all views are emptied first, and a view that reads an empty one is tried again later."""
+    """Refreshes the materialized views in one transaction, so that a failure leaves none empty. Their order is found by trial, because the
+    catalog does not show what a view reads through a function. All views are emptied first. A view that reads an empty one then fails, and
+    is tried again later."""
     def failing(view: Relation) -> contextlib.AbstractContextManager[None]:
         return failing_as(f"refresh the materialized view {view.name} of {database}", remedy)
 
@@ -139,13 +142,15 @@ def analyze(cursor: Any, database: str) -> None:
 
 
 def scrub(database: str, unchanged: Collection[str]) -> None:
-    """Removes old values from a database, without rewriting the tables in `unchanged` (OIDs). Call end_older_transactions() first."""
+    """Removes the leftover original values from a masked database. The tables in `unchanged` (OIDs) are not rewritten. Call
+    end_older_transactions() first."""
     with maintenance(database) as cursor:
         refresh_views(cursor, database, relations(cursor, "relkind = 'm' AND relispopulated"),
                       "let the mask drop that view, or refresh it WITH NO DATA")
         tables = relations(cursor, f"relkind = 'r' AND ({OF_USERS} OR c.oid = 'pg_largeobject'::regclass)")
         maintain(cursor, database, "VACUUM FULL {}", "rewrite", [table for table in tables if table.oid not in unchanged])
-        # ANALYZE keeps the statistics of an empty table, of a former parent, and of a column whose target is 0.
+        # Delete the statistics, because ANALYZE keeps the old ones of empty tables, tables that no longer have children, and columns with
+        # SET STATISTICS 0.
         cursor.execute("DELETE FROM pg_statistic; UPDATE pg_statistic_ext_data "
                        "SET stxdndistinct = NULL, stxddependencies = NULL, stxdmcv = NULL, stxdexpr = NULL")
         end_older_transactions()

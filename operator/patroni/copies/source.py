@@ -1,6 +1,6 @@
-"""python3 -m copies.source SETTINGS TIME: restores a backup into this pod, as a rehearsal does, and keeps it for `copies.dump`.
-
-TIME may be empty. The pod ends by itself when nobody reads, so a plugin that was killed leaves no copy of the data behind."""
+"""Restores a backup into this pod for `kubectl scalableapp copy`, and keeps PostgreSQL running so that `copies.dump` can read it. The pod
+exits after IDLE_SECONDS without a dump, so a killed kubectl plugin leaves no copy of the data behind.
+Usage: python3 -m copies.source SETTINGS TIME, where TIME is the time to restore, or empty for the newest data."""
 import datetime
 import fcntl
 import json
@@ -12,7 +12,7 @@ import time
 from .. import contract, paths, programs
 from ..backup import pgbackrest, recovery, restore
 
-READY = "copy-ready"  # a file below WORK, which the readiness probe checks and a dump locks
+READY = "copy-ready"  # the file in WORK that the readiness probe checks, and that a running dump locks
 IDLE_SECONDS = int(os.environ.get("SCALABLEAPP_IDLE_SECONDS", "900"))
 
 
@@ -41,7 +41,7 @@ def serve(settings: contract.RehearsalSettings, target: float | None) -> None:
 
 
 def main() -> None:
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))  # as process 1, it would otherwise ignore SIGTERM
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))  # process 1 ignores SIGTERM unless it has a handler
     target = datetime.datetime.fromisoformat(sys.argv[2]).timestamp() if sys.argv[2] else None
     try:
         serve(contract.load(contract.RehearsalSettings, sys.argv[1]), target)

@@ -1,6 +1,6 @@
-"""The stream from `copies.dump` to `copies.load`: a part with the Contents, then a schema and a data archive for each database.
+"""The format that `copies.dump` sends to `copies.load`: one part with the Contents, then a schema part and a data part per database.
 
-A part is a series of blocks, each after its length, and ends with an empty one. So a connection that breaks is never taken for the end."""
+A part is a series of length-prefixed blocks that ends with an empty block, so a broken connection is never mistaken for the end."""
 import dataclasses
 import json
 import struct
@@ -17,20 +17,22 @@ BLOCK_BYTES = 1 << 18
 class Database:
     name: str
     extensions: list[tuple[str, str, bool]]  # in the order of their creation: name, schema, and whether a superuser owns it
-    settings: list[tuple[str, str, bool]]  # name, value, and whether it is only for the owner
+    settings: list[tuple[str, str, bool]]  # name, value, and whether the setting applies only to the database's owner
     filled_views: list[str]
 
 
 @dataclasses.dataclass(frozen=True)
 class Contents:
     databases: list[Database]
-    roles: list[str]  # the roles that policies and privileges name
+    roles: list[str]  # the roles that row security policies and privileges refer to
     left_out: list[str]
-    # A bundle of 0.8 neither sends nor reads the fields below, and accepts no further field in a Database.
+    # The other end may run the operator's release 0.8, which neither sends nor reads the fields below. Release 0.8 ignores unknown fields
+    # here but rejects them in Database, so even the per-database values are kept here.
     role_commands: list[str] = dataclasses.field(default_factory=list)
-    privileges: dict[str, list[str]] = dataclasses.field(default_factory=dict)  # by database, the commands for each object
-    locales: dict[str, dict[str, str]] = dataclasses.field(default_factory=dict)  # by database
-    role_settings: dict[str, dict[str, dict[str, str]]] = dataclasses.field(default_factory=dict)  # by database and role, without the owner
+    privileges: dict[str, list[str]] = dataclasses.field(default_factory=dict)  # the SQL commands for each object, by database
+    locales: dict[str, dict[str, str]] = dataclasses.field(default_factory=dict)  # each database's locale options
+    # The settings of each role other than the owner, by database and role.
+    role_settings: dict[str, dict[str, dict[str, str]]] = dataclasses.field(default_factory=dict)
 
 
 def send(out: IO[bytes], blocks: Iterable[bytes]) -> None:

@@ -1,4 +1,5 @@
-"""Installs and removes the commit check (check.sql) in one database of a primary, and reads what it has found."""
+"""Installs, reads and removes the commit check (check.sql) in one database. The check makes a migration's commit fail if the new schema
+would break SQL statements that the running release uses."""
 import contextlib
 import dataclasses
 import os
@@ -11,10 +12,10 @@ from ..mover import access, catalog
 from . import BREAKS, LONGEST_MESSAGE, SCHEMA
 from .usage import Usage
 
-# Only a superuser can create an event trigger, so the schema of its function is not one that the application has made.
+# Returns a row if the commit check is installed. The application cannot fake that, because only a superuser can create an event trigger.
 IS_INSTALLED = ("SELECT FROM pg_event_trigger JOIN pg_proc p ON p.oid = evtfoid JOIN pg_namespace n ON n.oid = pronamespace "
                 f"JOIN pg_roles r ON r.oid = nspowner WHERE evtname = '{SCHEMA}' AND nspname = '{SCHEMA}' AND rolsuper")
-# A hash of the tables and columns. It omits partitions, which applications add while they serve, and declared extensions' tables.
+# A hash of the tables and columns. It omits partitions, which applications add at run time, and tables that `postgres` owns (extensions).
 FINGERPRINT = """
     SELECT coalesce(sum(hashtextextended(concat_ws(' ', c.oid, nspname, relname, attname, atttypid, atttypmod, attnotnull, atthasdef),
                                          0)), 0)
@@ -43,7 +44,8 @@ def refusal_file(database: str) -> str:
 
 
 def run_row(cursor: Any) -> dict[str, Any]:
-    """Returns the installed run, or {} if there is none. A row that was stored by 0.3 has neither `gaps` nor `fingerprint`."""
+    """Returns the row about the migration attempt that the check was installed for, or {}. Operator 0.3 wrote no `gaps` or
+    `fingerprint`."""
     found = sql.rows(cursor, IS_INSTALLED) and sql.rows(cursor, f"SELECT to_json(run) FROM {SCHEMA}.run")
     return dict(found[0][0]) if found else {}
 
@@ -55,7 +57,8 @@ def installed(database: str, run: str) -> Basis | None:
 
 
 def was_bypassed(database: str) -> bool:
-    """Whether the schema has changed although the guarded login has committed no change."""
+    """Whether the schema has changed although the check has recorded no commit. The check sees only the migration's database role, so
+    another role must have made the change."""
     with connect(database) as cursor:
         before = run_row(cursor).get("fingerprint")
         if before is None or sql.rows(cursor, f"SELECT FROM {SCHEMA}.commits LIMIT 1"):
@@ -64,7 +67,7 @@ def was_bypassed(database: str) -> bool:
 
 
 def search_path(cursor: Any) -> str:
-    """Returns the search path with which the application's sessions start. The session of `cursor` must not have set it in its options."""
+    """Returns the search path with which the application's sessions start. `cursor` must have connected without a search_path option."""
     found = sql.rows(cursor, "SELECT substr(setting, 13) FROM pg_db_role_setting, unnest(setconfig) setting WHERE setrole = %s::regrole "
                              "AND setdatabase IN (0, (SELECT oid FROM pg_database WHERE datname = current_database())) "
                              "AND starts_with(setting, 'search_path=') ORDER BY setdatabase DESC", logins.OWNER)

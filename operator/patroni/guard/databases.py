@@ -1,4 +1,4 @@
-"""The databases of this member that are guarded."""
+"""Lists the databases on this server in which the migration guard (__init__.py) watches schema migrations."""
 from typing import Any
 
 from .. import logins, sql

@@ -1,8 +1,8 @@
-"""Finds the sessions of a migration that are in a deadlock.
+"""Finds the sessions of a schema migration that are in a deadlock with the application.
 
-PostgreSQL checks a session when it has waited for deadlock_timeout, and fails that session. That is usually the application's, so the
-guard has to act first. It acts when any session in the cycle has waited for half of that time. Until then, a migration with a short
-lock_timeout can give way by itself."""
+PostgreSQL looks for a deadlock when a session has waited for deadlock_timeout, and fails that session, which is usually the application's.
+So that the migration can be ended first, a deadlock is reported once any session in the cycle has waited for half of that time. Until then,
+a migration with a short lock_timeout can give way by itself."""
 import dataclasses
 import time
 from typing import Any
@@ -12,7 +12,7 @@ from .. import logins, sql
 EVERY_SECONDS = 0.025
 MODES = ["AccessShareLock", "RowShareLock", "RowExclusiveLock", "ShareUpdateExclusiveLock", "ShareLock", "ShareRowExclusiveLock",
          "ExclusiveLock", "AccessExclusiveLock"]
-# The conflict matrix of the lock modes, in which X marks a conflict.
+# The conflict matrix of the lock modes. Rows and columns are in the order of MODES, and X marks a conflict.
 CONFLICTS = [".......X",
              "......XX",
              "....XXXX",
@@ -21,10 +21,10 @@ CONFLICTS = [".......X",
              "..XXXXXX",
              ".XXXXXXX",
              "XXXXXXXX"]
-# Unlike pg_locks, pg_stat_activity does not hold up the lock manager.
+# A cheap first check that both the migration and another role wait for a lock. Unlike pg_locks, it does not slow the lock manager.
 BOTH_WAIT = "SELECT count(DISTINCT usename = %s) = 2 FROM pg_stat_activity WHERE wait_event_type = 'Lock'"
-# pg_blocking_pids() is not used, because it also lists sessions ahead in a queue, and PostgreSQL resolves such cycles by reordering. A
-# parallel query counts as its leader, which waits for the workers without a lock.
+# Finds cycles of lock waits. pg_blocking_pids() is not used, because it includes cycles that PostgreSQL resolves by reordering a queue.
+# Parallel workers count as their leader, because the leader waits for them without a lock.
 CYCLES = """
     WITH RECURSIVE locks AS MATERIALIZED (
         SELECT coalesce(leader_pid, pid) AS pid, usename, datname, application_name, granted, waitstart, locktype, relation,
@@ -51,7 +51,7 @@ CYCLES = """
 class Deadlock:
     pid: int  # the migration's session
     database: str
-    relation: int | None  # the table that it blocks; None for an advisory lock
+    relation: int | None  # the OID of the table that the migration blocks; None for an advisory lock
 
 
 def find(cursor: Any) -> list[Deadlock]:
@@ -62,7 +62,6 @@ def find(cursor: Any) -> list[Deadlock]:
 
 
 def wait_for_one(cursor: Any, seconds: float) -> list[Deadlock]:
-    """Waits for deadlocks and returns them. The list is empty if none occurs within `seconds`."""
     end = time.monotonic() + seconds
     while True:
         time.sleep(EVERY_SECONDS)

@@ -1,7 +1,7 @@
-"""Ends the sessions of a migration that make another session wait too long, or that are in a deadlock with one.
+"""Ends a schema migration's database sessions if they make another session wait too long, or are in a deadlock with one.
 
-A lock_timeout would miss a migration that holds its lock, and would fail a concurrent index that blocks nobody. Cancelling would miss
-a session that is idle in its transaction."""
+A lock_timeout would not stop a migration that already holds its lock, and would fail a CREATE INDEX CONCURRENTLY that blocks nobody.
+Sessions are terminated, because cancelling a query has no effect on a session that is idle in a transaction."""
 import contextlib
 import logging
 import time
@@ -14,8 +14,9 @@ from .. import contract, logins, sql
 from . import BLOCKED, BLOCKS, LONGEST_MESSAGE, deadlocks
 
 EVERY_SECONDS = 0.25
-DEADLOCK = "it was in a deadlock"  # the operator chooses its remedy by these first words
-# Each session of the migration that others wait for: the longest wait, and what it waits for itself.
+DEADLOCK = "it was in a deadlock"  # the operator looks for this prefix to choose its advice to the user
+# Selects each migration session that blocks other sessions, with the longest wait that it causes. If the migration session is itself
+# waiting for a lock, the last column describes the transaction that blocks it.
 OBSTACLES = """
     WITH locks AS MATERIALIZED (SELECT * FROM pg_locks WHERE locktype <> 'advisory'),
     waiters AS MATERIALIZED (
@@ -38,7 +39,8 @@ logger = logging.getLogger(__name__)
 
 
 def long_transaction(databases: list[str], seconds: int) -> str | None:
-    """Describes the oldest transaction that a migration could queue behind. It gives the start, as an age would keep changing the tag."""
+    """Describes the oldest transaction that could block a migration, or returns None. The text gives the start time instead of the age, so
+    that it does not change from call to call."""
     with sql.superuser() as cursor:
         found = sql.rows(cursor, """
             SELECT format('a transaction of %%s in %%s, open since %%s', usename, datname,
@@ -65,7 +67,7 @@ def end_session(cursor: Any, pid: int) -> bool:
 class Watch:
     def __init__(self, report: Callable[[contract.GuardFinding], None]) -> None:
         self._report = report
-        self._waited: dict[int, tuple[float, str]] = {}  # by process: when it was last seen waiting, and for what
+        self._waited: dict[int, tuple[float, str]] = {}  # by process ID: when the session last waited, and for what
         self._reported: set[int] = set()
 
     def poll(self, cursor: Any, run: contract.GuardedRun) -> None:
@@ -82,7 +84,9 @@ class Watch:
             if one.pid not in self._reported and end_session(cursor, one.pid):
                 self._reported.add(one.pid)
                 ended.append(one)
-        for one in ended:  # a second loop, because table_name connects, and PostgreSQL may fail the application meanwhile
+        # Report only after all sessions are terminated. table_name() needs time to connect, and meanwhile PostgreSQL could resolve a
+        # remaining deadlock by failing the application's query.
+        for one in ended:
             blocked = f", while it blocked {table_name(one.database, one.relation)}" if one.relation else ""
             self._tell(run, one.database, BLOCKED, f"{DEADLOCK} with another session{blocked}")
 
@@ -101,7 +105,7 @@ class Watch:
         for pid, database, sessions, relation, mode in findings:
             table = table_name(database, relation)
             others = f"{sessions} session{'' if sessions == 1 else 's'} waited for up to {limit} s"
-            # A session that has only just got its lock has spent most of the limit in the queue.
+            # Sessions also queue behind a migration that is only waiting for a lock. If it was waiting recently, report it as blocked.
             if pid in self._waited and now - self._waited[pid][0] < limit / 2:
                 self._tell(run, database, BLOCKED, f"it waited for {self._waited[pid][1]}, and {others} behind it for {table}")
             else:

@@ -1,8 +1,8 @@
-"""Tells whether anybody has logged in as the migration's role.
+"""Tells whether anybody has logged in as the database role for schema migrations.
 
-PostgreSQL does not count a role's logins, polling misses short sessions, and a login trigger would run for every client. So the role has
-a setting that names the default tablespace. That changes nothing, but each login looks the name up in pg_tablespace, whose scans are
-counted. Applications do not scan that table. pg_dump and backups may, which can hide an unused login but never causes a false report."""
+PostgreSQL does not count a role's logins, polling misses short sessions, and a login trigger would run for every client. So logins are
+counted indirectly. The role has a harmless setting (SETTING) that makes each login scan the catalog pg_tablespace, and PostgreSQL counts
+those scans. Applications do not scan that catalog. pg_dump and backups may, so an unused role can look used, but never the reverse."""
 from typing import Any
 
 from .. import logins, sql
@@ -12,8 +12,8 @@ Reading = tuple[int, str]
 
 
 def read(cursor: Any) -> Reading | None:
-    """Returns a reading, or None if it is unknown, as while a session is open. Two equal readings mean that there was no login between
-    them. A crash resets the count, so the reading includes the time of the last reset."""
+    """Returns the scan count of pg_tablespace and the time when the statistics were last reset (a crash resets them). If two readings are
+    equal, the role did not log in between them. Returns None while the role has a session, or if `track_counts` is off."""
     found = sql.rows(cursor, "SELECT pg_stat_get_numscans('pg_tablespace'::regclass), pg_stat_get_bgwriter_stat_reset_time()::text "
                              "WHERE current_setting('track_counts')::boolean "
                              "AND NOT EXISTS (SELECT FROM pg_stat_activity WHERE usename = %s)", logins.MIGRATION)

@@ -1,6 +1,7 @@
-"""A member's part in a guarded migration. The settings say which run is guarded, and the database what is installed for it, so a new
-primary goes on where the former one stopped. The comment of the migration's role names the run from before the first object is created
-until after the last one is dropped."""
+"""Installs and removes the migration guard, which stops a schema migration that would block or break the running application.
+
+The operator's settings name the migration attempt (`run`) to guard. While any of the guard's database objects may exist, the run's ID is
+stored as the SQL comment of the migration's role. After a failover, the new primary reads that ID and continues the work."""
 import dataclasses
 import logging
 import os
@@ -18,9 +19,9 @@ from .commit_check import Basis
 from .databases import guarded_databases
 
 STARTING, WAITING, PASSWORD, READY, DISARMED = "Starting", "Waiting", "NeedsPassword", "Ready", "Disarmed"
-LONGEST_WAIT_SECONDS = 60  # for long transactions, and for a commit check that cannot be installed
+LONGEST_WAIT_SECONDS = 60  # the limit for two waits: for long transactions to end, and for commit_check.install() to succeed
 MOST_FINDINGS = 8
-BASELINE = "statement-counts.json"  # a file beside the data directory
+BASELINE = "statement-counts.json"  # a file beside the data directory; it has each SQL statement's call count at the last rollout
 LONGEST_GAPS = 512
 BYPASSED = (f"the schema changed, but not through the guarded login {logins.MIGRATION}: take the migration's host, user and password "
             "from DATABASE_URL or the database's Secret")
@@ -34,7 +35,8 @@ def armed_run(cursor: Any) -> str | None:
 
 
 def prepare_login(cursor: Any, run: str) -> None:
-    """Prepares the migration's role. It clears the password, which may be from another region, and leaves its statements uncounted."""
+    """Sets up the role that the migration logs in as. pg_stat_statements ignores the role, so that it lists only the application's
+    statements. The role's password is cleared, because another region may have set it."""
     if not sql.rows(cursor, "SELECT FROM pg_roles WHERE rolname = %s", logins.MIGRATION):
         sql.run(cursor, "CREATE ROLE {} IN ROLE {}", logins.MIGRATION, logins.OWNER)
     is_counted = sql.rows(cursor, "SELECT FROM pg_settings WHERE name = 'pg_stat_statements.track'")
@@ -48,7 +50,7 @@ def can_log_in(cursor: Any) -> bool:
 
 
 def joined(gaps: list[str]) -> str | None:
-    """Joins the gaps with semicolons, at which the operator splits the text."""
+    """Joins `gaps`, the warnings about what the guard could not check, with semicolons. The operator splits the text at them again."""
     return "; ".join(dict.fromkeys(filter(None, gaps)))[:LONGEST_GAPS] or None
 
 
@@ -58,15 +60,17 @@ class Guard:
         self._lock = threading.Lock()
         self._findings: dict[tuple[str, str, bool], contract.GuardFinding] = {}
         self._tag = contract.GuardTag(step=STARTING)
-        self._watched: contract.GuardedRun | None = None  # stays set until the run's objects are removed
-        self._accept: bool | None = None  # the value of `accept` that is installed in the databases
+        self._watched: contract.GuardedRun | None = None  # the migration attempt whose locks are watched, until its guard is removed
+        self._accept: bool | None = None  # the value of `GuardedRun.accept` that was last written to the databases
         self._deadline = 0.0
-        self._logins: login_count.Reading | None = None  # read when this process prepared the login
+        self._logins: login_count.Reading | None = None  # the migration role's login count at setup; unchanged means never used
 
     def tag(self) -> contract.GuardTag:
-        """Returns the guard's tag. Every member has one, which tells the operator that this bundle can guard."""
+        """Returns the guard's status. A pod reports it even without a migration, which shows the operator that the pod supports the
+        guard."""
         with self._lock:
-            # Accepted breaking changes come first, so that they are never cut off. The canary and the rollback depend on them.
+            # Only the first MOST_FINDINGS findings are reported. Breaking schema changes that the user accepted sort first, because canary
+            # tests and rollbacks need to know about them.
             first = sorted(self._findings.values(), key=lambda one: (not (one.accepted and one.reason == BREAKS), one.accepted))
             return dataclasses.replace(self._tag, findings=tuple(first[:MOST_FINDINGS]) or None, recorder=self.recorder.identity())
 
@@ -82,7 +86,7 @@ class Guard:
         self._accept, self._deadline = None, time.monotonic() + LONGEST_WAIT_SECONDS
 
     def follow(self, wanted: contract.Guard | None, is_primary: bool, standbys: Callable[[], list[str]]) -> None:
-        """Arms or disarms the guard as the settings say. `standbys` returns the addresses of the other members."""
+        """Installs or removes the migration guard as `wanted` says. `standbys` returns the addresses of the other database pods."""
         run = wanted.run if wanted else None
         self.recorder.follow_canary(bool(wanted and wanted.canary))
         if not is_primary:
@@ -147,7 +151,7 @@ class Guard:
                 try:
                     bases[database] = commit_check.install(database, run, seen.calls.get(group_of(database) or "", {}), seen.seconds)
                 except (Problem, psycopg2.Error) as error:
-                    # PostgreSQL's message could quote a statement.
+                    # Only the SQLSTATE is reported, because PostgreSQL's message could quote one of the application's statements.
                     cause = f"SQLSTATE {error.pgcode}" if isinstance(error, psycopg2.Error) else str(error)
                     logger.warning("cannot install the commit check in %s: %s", database, cause)
                     if time.monotonic() < self._deadline:
@@ -160,7 +164,7 @@ class Guard:
                                  unenforced=joined([*gaps, *(gap for one in bases.values() for gap in one.gaps)]))
 
     def _disarm(self) -> None:
-        """Removes the guard, including one that a former primary, a restored backup or an earlier operator has left."""
+        """Removes the migration guard, even if a former primary, a restored backup or an earlier operator version has left it behind."""
         with sql.superuser() as cursor:
             if run := armed_run(cursor):
                 if self._tag.id != run:
@@ -174,7 +178,7 @@ class Guard:
                     if commit_check.was_bypassed(database):
                         causes = joined([BYPASSED, *(self._tag.unenforced or "").split("; ")])
                         self._tag = dataclasses.replace(self._tag, unenforced=causes, bypassed=True,
-                                                        login_unused=None)  # one cause is enough
+                                                        login_unused=None)  # `bypassed` already reports this problem
                     commit_check.remove(database)
                 logins.hand_over_objects(cursor, logins.MIGRATION)
                 sql.run(cursor, "COMMENT ON ROLE {} IS NULL", logins.MIGRATION)
@@ -182,7 +186,7 @@ class Guard:
         self._tag = dataclasses.replace(self._tag, step=DISARMED, waits_for=None)
 
     def watch_locks(self) -> None:
-        """Watches the migration's locks until the run is no longer guarded."""
+        """Watches the migration's locks. It blocks until this migration attempt is no longer guarded."""
         if not (run := self._watched):
             return
         watch, first = locks.Watch(self._note), run.id
@@ -191,7 +195,7 @@ class Guard:
                 watch.poll(cursor, run)
 
     def set_password(self, password: str) -> bool:
-        """Sets the password with which the migration can log in. Returns False if no run waits for one."""
+        """Sets the password of the migration's role. Returns False if no migration is ready to log in."""
         if self._tag.step not in (PASSWORD, READY):
             return False
         with sql.superuser() as cursor:

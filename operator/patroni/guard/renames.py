@@ -1,14 +1,15 @@
 """Resets the entries of pg_stat_statements whose text a rename has made stale.
 
-An entry identifies tables and columns by number and keeps its first text. After a rename it counts the calls of the new statement under
-the old text, which can no longer be prepared."""
+An entry identifies tables and columns by number, and keeps the first statement text that it saw. After a rename, calls that use the new
+name are therefore counted under a text with the old name, which can no longer be prepared."""
 from typing import Any
 
 from .. import sql
 from . import group_of, texts
 from .databases import guarded_databases
 
-# An object, one of its columns, and what tells it from a successor of the same name. Equal schemas of tenants add no rows.
+# (object name, column name or "", detail). ("users", "email", "r2") is column 2 of a table (relkind `r`). The detail distinguishes an
+# object from a later one with the same name. The schema is left out, so that many identical tenant schemas do not enlarge the set.
 Name = tuple[str, str, str]
 NAMES = """
     SELECT relname, attname, concat(relkind, attnum) FROM pg_class c JOIN pg_attribute ON attrelid = c.oid
@@ -29,12 +30,13 @@ def current_names(cursor: Any) -> set[Name]:
 
 
 def reset_stale(cursor: Any, schema: str, gone: set[Name] | None) -> None:
-    """Resets the entries that mention a name in `gone`, or all entries if it is None. `schema` is the extension's schema."""
+    """Resets the pg_stat_statements entries that mention a name in `gone`, or all entries if `gone` is None. `schema` is the schema in
+    which that extension is installed."""
     if gone is not None and not gone:
         return
     patterns = [(texts.word_pattern(name), texts.word_pattern(column or name)) for name, column, _ in gone or ()
                 if not column or (name, "", "c") not in (gone or ())]
-    # The texts stay in the server, because they can be larger than the agent's memory.
+    # The statement texts are matched in the server, because they may not fit into this process's memory.
     cursor.execute(f"""
         WITH entries AS MATERIALIZED (SELECT userid, dbid, queryid, query FROM {schema}.pg_stat_statements(true)
                                       JOIN pg_database d ON d.oid = dbid WHERE datname = ANY(%s::name[]) AND queryid <> 0)

@@ -1,4 +1,4 @@
-"""Which statements the running release has sent to this member, according to pg_stat_statements."""
+"""Lists the SQL statements that the application's running release has sent to this server, according to pg_stat_statements."""
 import collections
 import contextlib
 import dataclasses
@@ -11,18 +11,18 @@ from typing import Any
 from .. import logins, sql
 from . import group_of, renames
 
-MOST_CHARACTERS = 8 << 20  # the limit for all texts together, because a member has little memory to spare
+MOST_CHARACTERS = 8 << 20  # the limit for all statement texts together, because a database pod has little memory to spare
 DAY = 86400
 
 
 @dataclasses.dataclass(frozen=True)
 class Seen:
     seconds: int  # the length of the recorded period
-    calls: Mapping[str, Mapping[str, int]]  # by group of databases and text
-    left_out: int = 0  # statements whose text was too long or is lost
-    evicted: bool = False  # PostgreSQL has dropped entries to make room
-    lost: bool = False  # the period is shorter than the release has run
-    peer_lost: bool = False  # the statistics of another member are gone
+    calls: Mapping[str, Mapping[str, int]]  # the call counts, by database group (see group_of) and statement text
+    left_out: int = 0  # the number of statements whose text was too long or is lost
+    evicted: bool = False  # true if pg_stat_statements has dropped entries to make room
+    lost: bool = False  # true if a crash or a reset has erased some of this release's statistics
+    peer_lost: bool = False  # true if another database pod's statistics are gone, for example with its volume
 
     def gaps(self, before: str = "a migration") -> list[str]:
         return [text for applies, text in (
@@ -41,14 +41,16 @@ def merged(parts: list[Seen]) -> Seen:
     for part in parts:
         for group, counts in part.calls.items():
             calls[group].update(counts)
-    # A standby that was added later has a short period too, but has lost nothing.
+    # The recorded period is the longest of any server, so that a new standby does not shorten it. But if some servers have lost statistics,
+    # it is the shortest period among those servers.
     seconds = min((part.seconds for part in parts if part.lost), default=max(part.seconds for part in parts))
     return Seen(seconds, calls, sum(part.left_out for part in parts), any(part.evicted for part in parts), any(part.lost for part in parts),
                 any(part.peer_lost for part in parts))
 
 
 def loss_matters(noted: Mapping[str, Any], lost_at: float, now: float) -> bool:
-    """Whether lost statistics still matter, which they do until the new ones cover a day and more time than was lost."""
+    """Whether statistics that were lost at `lost_at` still have to be reported as missing. That ends once the new statistics cover as much
+    time as the lost ones did, and at least a day."""
     return bool("at" in noted and noted["release"] and now - lost_at < max(DAY, lost_at - noted["at"]))
 
 
@@ -74,7 +76,7 @@ def call_counts(cursor: Any, schema: str) -> dict[str, int]:
 
 
 class Recorder:
-    """Notes the call counts when a release has rolled out. They are in a file, because PostgreSQL keeps its own across a restart."""
+    """Saves pg_stat_statements' call counts to a file at each rollout, so that later calls can be attributed to the new release."""
 
     def __init__(self, path: str) -> None:
         self._path = path
@@ -83,7 +85,7 @@ class Recorder:
             self._noted = json.load(file)
 
     def follow(self, release: str | None) -> None:
-        """Records the baseline when the release changes. `release` is None if the application has no guard."""
+        """Saves the current call counts if `release` has changed. `release` is None if the application's migrations are not guarded."""
         if release is None:
             if self._noted is not None:
                 self._noted = None
@@ -95,7 +97,7 @@ class Recorder:
         with sql.superuser() as cursor:
             schema = extension_schema(cursor)
             if schema and self._noted is None:
-                # When the guard is new, the release's start is unknown, so all counted calls are attributed to it.
+                # No counts were saved when the running release started, because `migration.guard` was off. So all calls count for it.
                 reset = reset_now_and_evictions(cursor, schema)[0]
                 noted.update(reset=reset, at=reset, evictions=0, calls={})
             elif schema and self._noted:
@@ -106,8 +108,9 @@ class Recorder:
         self._store(noted)
 
     def follow_canary(self, runs: bool) -> None:
-        """Ignores statements that first appeared during a canary's test until they are sent again, because PostgreSQL does not know their
-        sender. A rollout during the test discards `known`, so nothing of a promoted release is ignored."""
+        """Records the start or end of a canary test, in which some pods run a new release. A statement first seen during the test may
+        belong only to that release. So after the test it is ignored until it is sent again. A rollout makes follow() clear the ignored
+        statements."""
         if self._noted is None or self._noted.get("canary", False) == runs:
             return
         noted: dict[str, Any] = {**self._noted, "canary": runs}
@@ -125,7 +128,9 @@ class Recorder:
         return (self._noted or {}).get("identity")
 
     def follow_peers(self, present: set[str]) -> None:
-        """Records since when each peer's identity is missing, because a member with a new volume cannot know that it lost one."""
+        """Records when another database pod lost its statistics. `present` has the other pods' current identity(), a random ID stored with
+        their call counts. A missing ID means a loss. The affected pod cannot report it, because its new volume has no trace of the old
+        counts."""
         if self._noted is None:
             return
         before = self._noted.get("peers", {})
@@ -141,7 +146,7 @@ class Recorder:
         self._noted = noted
 
     def period(self) -> list[float]:
-        """Returns a value that changes whenever the counts of `seen` begin again."""
+        """Returns a value that changes whenever the call counts that seen() returns restart from zero."""
         with sql.superuser() as cursor:
             schema = extension_schema(cursor)
             return [reset_now_and_evictions(cursor, schema)[0], (self._noted or {}).get("at", 0)] if schema else []
@@ -158,7 +163,7 @@ class Recorder:
             if noted.get("reset") != reset:
                 lost = loss_matters(noted, reset, now)
                 noted = {"at": reset, "calls": {}, "evictions": 0}
-            # A count that has fallen is that of an entry which was evicted and has come back.
+            # Subtract the saved call counts. If a count is below its saved value, the entry was evicted and recreated: subtract nothing.
             rows = sql.rows(cursor, f"""
                 SELECT datname, calls, CASE WHEN sum(length(query)) OVER (ORDER BY length(query) ROWS UNBOUNDED PRECEDING) <= %s
                                        THEN query END
@@ -168,7 +173,7 @@ class Recorder:
                                 ON key = concat_ws(' ', userid, dbid, queryid)
                       WHERE toplevel AND NOT rolsuper AND shobj_description(r.oid, 'pg_authid') IS DISTINCT FROM %s) grown
                 WHERE calls > 0""", MOST_CHARACTERS, json.dumps({**noted["calls"], **ignored}), logins.MOVER)
-        # A file that was stored by 0.3 has no count of evictions, so any of them may be recent.
+        # A file that operator 0.3 saved has no eviction count, so every eviction is then treated as recent.
         period = Seen(max(int(now - noted["at"]), 0), {}, evicted=evictions > noted.get("evictions", 0), lost=lost, peer_lost=peer_lost)
         return merged([period, *(Seen(0, {group: {text: calls}}) if text else Seen(0, {}, 1)
                                  for database, calls, text in rows if (group := group_of(database)))])

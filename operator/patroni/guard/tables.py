@@ -1,4 +1,4 @@
-"""The tables and views of one database, read from the catalog as statements refer to them."""
+"""Looks up a database's tables and views in the catalog, by OID or by the name that an SQL statement uses, and caches the results."""
 import dataclasses
 from typing import Any
 
@@ -39,7 +39,8 @@ class Tables:
         return [table for oid in oids for table in self._by_oid[oid]]
 
     def meant_by(self, mention: texts.Mention) -> list[Table]:
-        """Returns the tables that a name may mean. Off the default path any schema counts, as PostgreSQL records no connection's path."""
+        """Returns the tables that a name in a statement may refer to. If none is on the default search path, it returns the matches in all
+        schemas, because a session may have set another path."""
         if mention not in self._by_name:
             self._by_name[mention] = self._read(
                 "%s IN ('', nspname) AND relname = %s ORDER BY array_position(%s::name[], nspname), nspname <> ALL(%s::name[]), c.oid "

@@ -1,4 +1,4 @@
-"""What the commit check has to know about the text of a statement. PostgreSQL does the real parsing."""
+"""Extracts facts such as table names from SQL text, for the guard that checks schema migrations. PostgreSQL does the real parsing."""
 import dataclasses
 import itertools
 import re
@@ -12,7 +12,7 @@ INSERT = re.compile(rf"\binsert\s+into\s+({NAME}(?:\s*\.\s*{NAME})?)(?:\s+as\s+{
 PREPARABLE = ("select", "insert", "update", "delete", "merge", "with")
 # Statements that use tables, but that PREPARE does not accept.
 UNPREPARABLE = ("call", "copy", "declare", "do", "execute", "prepare", "refresh", "truncate")
-# Comments, strings and numbers match without a group. The body of a DO block is read as SQL.
+# Matches one SQL token. Comments, strings and numbers leave group 1 empty, and so are skipped. The body of a DO block is read as SQL.
 TOKEN = re.compile(rf"--[^\n]*+|/\*(?>.*?\*/)|[eE]'(?:[^'\\]|\\.|'')*+'|'[^']*+'|\$\w*+\$?|\d[\w.]*+|({NAME}|::|\S)", re.DOTALL)
 BEFORE_TABLE = ("from", "join", "into", "update", "copy", "truncate", "table", "only", "using", "view")
 AFTER_TABLES = ("select", "where", "set", "group", "order", "returning", "window", ";")
@@ -36,7 +36,7 @@ class Names:
 class Insert:
     table: str  # the name as the statement spells it
     columns: list[str] | None  # None if the statement lists no columns
-    positions: frozenset[int] | None = None  # the positions that are not DEFAULT in any row; None means all
+    positions: frozenset[int] | None = None  # the column positions that get a value, not DEFAULT, in every row; None means all
 
     def given(self, of_table: list[str]) -> list[str]:
         return [name for position, name in enumerate(of_table if self.columns is None else self.columns)
@@ -58,17 +58,18 @@ def names_catalog(text: str) -> bool:
 
 
 def for_prepare(text: str) -> str | None:
-    """Returns the text for PREPARE, or None if it cannot be prepared. A semicolon is refused, as a second statement would be executed."""
+    """Returns the statement in a form that PREPARE accepts, or None. A semicolon inside gives None, as the text after it would be run."""
     text = text.rstrip("; \t\r\n")
     if first_word(text) not in PREPARABLE or ";" in text:
         return None
-    # pg_stat_statements also replaces constants where the grammar allows no parameter.
+    # pg_stat_statements turns constants into parameters even where SQL allows none, such as `interval $1`, so those forms are rewritten.
     text = re.sub(r"\b(interval|date|time|timestamp|timestamptz)\s+(\$\d+)", r"\2::\1", text, flags=re.IGNORECASE)
     return re.sub(r"\bextract\s*\(\s*(\$\d+)\s+from\b", r"pg_catalog.extract(\1,", text, flags=re.IGNORECASE)
 
 
 def is_administration(text: str) -> bool:
-    """Whether the statement is a dump or a block of DDL. These name columns whether or not the release uses them."""
+    """Whether the statement comes from pg_dump or is a DO block with DDL. Such a statement does not show which columns the application
+    needs, because it names unused columns too."""
     return bool(OF_PG_DUMP.fullmatch(text)) or (
         first_word(text) == "do" and any(token.lower() in ("create", "alter", "drop") for token in tokens(text)))
 
@@ -86,7 +87,7 @@ def listed_names(text: str) -> list[str]:
 
 
 def word_pattern(name: str) -> str:
-    """A regular expression for PostgreSQL that finds the name in a statement."""
+    """Returns a regular expression, to be run in PostgreSQL, that finds `name` as a whole word in a statement."""
     return r"(^|\W)" + re.escape(name.replace('"', '""')) + r"(\W|$)"
 
 
@@ -102,7 +103,7 @@ def schemas_set_by(text: str) -> list[str]:
 def names(text: str) -> Names:
     words: set[Mention] = set()
     tables: set[Mention] = set()
-    lists_tables = [False]  # for each open parenthesis
+    lists_tables = [False]  # for each open parenthesis, whether a list of tables is being read
     before = qualifier = ""
     for token, following in itertools.pairwise(itertools.chain(tokens(text), [""])):
         if "." in (token, following):
@@ -126,7 +127,8 @@ def names(text: str) -> Names:
 
 
 def positions_with_values(text: str, start: int) -> frozenset[int] | None:
-    """Returns the positions that have a value in every row of VALUES, or None without VALUES. `start` is after the column list."""
+    """Returns the positions of the columns that are not DEFAULT in any row of an INSERT, such as {0} for `VALUES (1, DEFAULT)`. Returns
+    None without a VALUES clause. `start` is the offset in `text` after the column list."""
     rest = itertools.dropwhile(("overriding", "system", "user", "value").__contains__, map(str.lower, tokens(text, start)))
     if next(rest, "") != "values":
         return None

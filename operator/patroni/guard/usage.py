@@ -1,4 +1,5 @@
-"""What the running release needs of one database's schema, worked out from its statements before the migration starts."""
+"""Finds the tables and columns that the application's running release uses, so that a schema migration that breaks them can be rolled back.
+It runs PREPARE on the release's SQL statements. If PREPARE rejects a statement, the names in its text are used instead."""
 import collections
 import dataclasses
 from collections.abc import Mapping
@@ -8,26 +9,28 @@ from .. import sql
 from . import SCHEMA, texts
 from .tables import MOST_SCHEMAS, Table, Tables
 
-MOST_PATHS = 3  # the most extra search paths with which a statement is prepared; in further schemas only its names are protected
+MOST_PATHS = 3  # a statement is prepared with at most this many extra search paths; tables in further schemas are matched by name only
 
 
 @dataclasses.dataclass(slots=True)
 class Use:
     calls: int = 0
-    by_name: bool = False  # named by a statement that could not be prepared
+    by_name: bool = False  # true if the use was inferred from names in a statement's text, not from PREPARE
 
 
 class Usage:
     def __init__(self, as_owner: Any, path: str, calls: Mapping[str, int]) -> None:
-        """`path` is the search path that the application's sessions start with. `calls` has the count for each statement text."""
+        """`path` is the search path that the application's sessions start with. `calls` maps each statement's text to how often it ran."""
         self._cursor, self._path = as_owner, path
         self._tables = Tables(as_owner, path, {schema for text in calls for schema in texts.schemas_set_by(text)})
         self._prepared: list[tuple[str, str, int, list[int] | None]] = []
         self._inserts: collections.Counter[tuple[int, str, str, tuple[str, ...]]] = collections.Counter()
-        # By table and column. The empty name stands for the table itself.
+        # The uses by table OID and column name. The empty column name stands for the table itself.
         self._uses: dict[int, dict[str, Use]] = collections.defaultdict(lambda: collections.defaultdict(Use))
         self._omitted: dict[int, set[str]] = collections.defaultdict(set)  # the columns that an INSERT omits, by table
-        self._unchecked_kinds: set[int] = set()  # cursors and CALL can have an entry for each call
+        # The distinct statements that could not be prepared, as hashes of their words. pg_stat_statements can list a cursor or a CALL once
+        # for each call, and such repeats must count once.
+        self._unchecked_kinds: set[int] = set()
         self._has_too_many_schemas = False
         self.checked = self.unchecked = 0
         for text, count in calls.items():
@@ -37,7 +40,8 @@ class Usage:
                 self._add(text, count)
 
     def _probe(self, query: str, schemas: list[str]) -> dict[str, list[int] | None]:
-        """The relations of the statement, for each search path with which PREPARE accepts it."""
+        """Tries to PREPARE the query with the default search path, and then with each of `schemas` in front. Returns, for each path that
+        works, the OIDs of the relations that the query uses."""
         others = [texts.quoted(schema) for schema in schemas]
         default = [self._path] if self._path.strip() else []
         found: dict[str, list[int] | None] = {}
@@ -64,7 +68,8 @@ class Usage:
         for path, relations in probed.items():
             self._prepared.append((query, path, calls, relations))
         reached = named if None in probed.values() else self._tables.with_oids([oid for oids in probed.values() for oid in oids or ()])
-        # With a guessed path, PREPARE could find a dropped table in the next schema, so the names are protected too.
+        # A table outside the default search path is also checked by name. It was prepared with a guessed path of several schemas. If a
+        # migration drops the table, PREPARE could still succeed, by finding a table of the same name in another of those schemas.
         known = {table.name for table in reached}
         by_name = [table for table in named if not probed or (table.schema in schemas and table.name in known)]
         self._has_too_many_schemas |= any(len(tables) > MOST_SCHEMAS for tables in meant)
@@ -90,7 +95,7 @@ class Usage:
         self._inserts[table.oid, insert.table, path, tuple(sorted(covered))] += calls
 
     def gaps(self) -> list[str]:
-        """Returns warnings about what is unprotected. A few statements that cannot be prepared are normal and cause none."""
+        """Returns warnings about what a migration could break unnoticed. A few statements that PREPARE rejects cause no warning."""
         out = []
         kinds = len(self._unchecked_kinds)
         if kinds > self.checked or (kinds >= 5 and 3 * kinds > self.checked):
@@ -101,13 +106,14 @@ class Usage:
         return out
 
     def store(self, cursor: Any) -> None:
-        """Stores the usage for the commit check. `cursor` is the superuser's, and must not read the application's tables."""
+        """Saves the used tables and columns in SCHEMA, where check.sql reads them when a migration commits. `cursor` is a superuser's, so
+        it must not read the application's tables. Those are read with `self._cursor`, which is logged in as their owner."""
         cursor.execute("BEGIN")
         cursor.executemany(f"INSERT INTO {SCHEMA}.statements VALUES (%s, %s, %s, %s::oid[])", self._prepared)
         cursor.executemany(f"INSERT INTO {SCHEMA}.inserts VALUES (%s, %s, %s, %s::name[], %s)",
                            [(oid, name, path, list(columns), calls) for (oid, name, path, columns), calls in self._inserts.items()])
         cursor.execute("COMMIT")
-        for oid, uses in self._uses.items():  # a transaction each, because pg_get_expr() may lock the table
+        for oid, uses in self._uses.items():  # one transaction per table, because pg_get_expr() may lock the table
             empty = sql.rows(self._cursor, f"SELECT {SCHEMA}.without_values(%s)", oid)[0][0]
             cursor.execute(f"""
                 INSERT INTO {SCHEMA}.uses

@@ -1,4 +1,4 @@
-"""Moves a database between two servers by logical replication, while it serves: docs/moving.md has the design."""
+"""The mover: moves a database that is in use to another server by logical replication. docs/moving.md has the design."""
 
 
 class Problem(Exception):
@@ -6,7 +6,7 @@ class Problem(Exception):
 
 
 class Unfit(Problem):
-    """A retry cannot succeed until the schema or the spec changes."""
+    """An error for which a retry cannot succeed until the schema or the spec changes."""
 
 
 def some(names: list[str]) -> str:

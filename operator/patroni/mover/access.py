@@ -1,8 +1,8 @@
-"""The logins with which the bundle works in a database that the application owns.
+"""The PostgreSQL roles that the operator uses to move data in and out of the application's databases.
 
-The owner's functions run in whatever session restores, reads or writes its tables: even planning a SELECT evaluates those of an
-index. They can also undo SET ROLE. So all that is done by a login that has only the owner's privileges. The superuser creates
-databases, extensions, slots and subscriptions, and reads the catalog."""
+Any session that restores, reads or writes a table can run functions that the application wrote. Even planning a SELECT evaluates an index's
+functions. Such a function could undo SET ROLE, so the operator logs in as a role that has only the database owner's privileges. The
+superuser only creates databases, extensions, slots and subscriptions, and reads the catalog."""
 import contextlib
 import dataclasses
 from typing import Any
@@ -12,10 +12,11 @@ from psycopg2 import errors, extensions
 from .. import certificates, logins, paths, sql
 from . import Unfit, source
 
-# The application's settings for its database must not affect these sessions.
+# Session settings that override whatever the application has set for its database.
 NEUTRAL = {"role": "none", "default_transaction_read_only": "off", "idle_in_transaction_session_timeout": "0",
            "idle_session_timeout": "0", "statement_timeout": "0", "lock_timeout": "0", "row_security": "off"}
-# A subscriber is silent while it applies a large transaction, and the members' 5 s are meant for standbys.
+# The session settings for logical replication. A subscriber sends no replies while it applies a large transaction, so the server's usual
+# wal_sender_timeout of 5 s would disconnect it.
 OF_REPLICATION = {**NEUTRAL, "wal_sender_timeout": "60s"}
 OTHER_LOCALE = ("use an image with the source's locale, or choose another with `database.locale`. That needs a new database, so go back to "
                 "`external` and delete the PVCs first")
@@ -24,7 +25,7 @@ Locale = dict[str, str]  # options of CREATE DATABASE, including the encoding; e
 
 
 def worker_of(owner: str) -> str:
-    """Returns the mover's login for an owner. It cannot collide with a role of the spec, whose names have no hyphen."""
+    """Returns the name of the role that moves this database owner's data. Role names in the spec have no hyphen, so none can clash."""
     return owner + "-mover"
 
 
@@ -33,8 +34,8 @@ def replicator_of(owner: str) -> str:
 
 
 def server(host: str, database: str = "postgres", user: str = logins.MOVER) -> source.Source:
-    """Returns the address of a cluster, and writes the password file that subscriptions name on every member. With a second region, the
-    superuser also needs a member's certificate."""
+    """Returns the connection details of a PostgreSQL cluster, and writes the password to a passfile that they name. For the superuser
+    `logins.MOVER` they include this pod's client certificate, which pg_hba requires of that user if the application has a second region."""
     certificate = dict.fromkeys(("sslcert", "sslkey"), certificates.OWN) if user == logins.MOVER else {}
     return source.Source("shards", {"host": host, "dbname": database, "user": user, "password": logins.movers_password(),
                                     "options": " ".join(f"-c {name}={value}" for name, value in NEUTRAL.items()),
@@ -42,7 +43,7 @@ def server(host: str, database: str = "postgres", user: str = logins.MOVER) -> s
 
 
 def ensure_login(cursor: Any, user: str, owner: str, rights: str = "") -> None:
-    """Creates a login with the owner's privileges and BYPASSRLS. The owner could turn its tables' policies off anyway."""
+    """Creates a login role with the owner's privileges and BYPASSRLS, which is safe because the owner can turn row security off anyway."""
     found = sql.rows(cursor, "SELECT rolpassword, rolbypassrls FROM pg_authid WHERE rolname = %s", user)
     if not found:
         sql.run(cursor, f"CREATE ROLE {{0}} BYPASSRLS {rights} IN ROLE {{1}}; COMMENT ON ROLE {{0}} IS '{logins.MOVER}'", user, owner)
@@ -53,9 +54,9 @@ def ensure_login(cursor: Any, user: str, owner: str, rights: str = "") -> None:
 
 
 def ensure_replicator(cursor: Any, owner: str) -> None:
-    """Creates the replication login, which only reads. The settings are on the role, because a subscriber sends its own `options`."""
+    """Creates the read-only replication role. Its settings are stored on the role, because a subscriber overrides connection `options`."""
     ensure_login(cursor, replicator_of(owner), owner, "REPLICATION")
-    sql.run(cursor, sql.LOCK_ROLES + "GRANT {} TO {}", worker_of(owner), replicator_of(owner))  # for tables that the owner may not read
+    sql.run(cursor, sql.LOCK_ROLES + "GRANT {} TO {}", worker_of(owner), replicator_of(owner))  # for tables on which the owner lacks SELECT
     settings = {**OF_REPLICATION, **({"transaction_timeout": "0"} if cursor.connection.server_version >= 170000 else {})}
     sql.run(cursor, sql.LOCK_ROLES + ";".join(f"ALTER ROLE {{0}} SET {name} = '{value}'" for name, value in settings.items()),
             replicator_of(owner))
@@ -86,7 +87,7 @@ class Database:
 
 
 def local(name: str, owner: str) -> Database:
-    """Returns a database on this member, which has to be the primary."""
+    """Returns a database on this pod's PostgreSQL server, which has to be the primary."""
     with sql.superuser() as cursor:
         ensure_login(cursor, worker_of(owner), owner)
     return Database(paths.SOCKETS, name, owner, "postgres")

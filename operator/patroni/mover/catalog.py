@@ -1,4 +1,4 @@
-"""What a database consists of, and which of it logical replication cannot carry."""
+"""Catalog queries that list a database's objects, and checks that refuse what logical replication cannot copy."""
 import re
 from typing import Any
 
@@ -7,10 +7,10 @@ from psycopg2 import errors
 from .. import sql
 from . import Unfit, some, source
 
-LATER_TABLES = "scalableapp_policies"  # the schema of later_tables.py, and the prefix of its event triggers
-SHARED_TABLES = "scalableapp_shared"  # the schema and trigger prefix of shards/shared/lost_key.py
+LATER_TABLES = "scalableapp_policies"  # the name of the schema that later_tables.py creates, and the prefix of its event triggers
+SHARED_TABLES = "scalableapp_shared"  # the name of the schema that shards/shared/lost_key.py creates, and the prefix of its event trigger
 IN_EXTENSION = "EXISTS (SELECT FROM pg_depend WHERE classid = '{}'::regclass AND objid = {} AND deptype = 'e')"
-# The application's relations, without those of PostgreSQL, an extension, a session or the guard of a migration.
+# Selects the application's relations. It omits system and temporary relations, and those of extensions and of the migration guard.
 RELATIONS = ("pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE nspname !~ '^pg_' AND "
              "nspname NOT IN ('information_schema', 'scalableapp_guard') AND NOT " + IN_EXTENSION.format("pg_class", "c.oid"))
 HAS_IDENTITY = ("(relreplident = 'f' OR EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND indimmediate AND indisvalid AND "
@@ -28,13 +28,13 @@ NOT_OWNED = {"relkind IN ('r', 'p', 'S') AND NOT pg_has_role(relowner, 'USAGE')"
 IMMOVABLE_EXTENSIONS = ["citus", "timescaledb"]
 # Extensions that Cloud SQL, AlloyDB, RDS, Aurora and Azure install for their own use. No image has them, so an import omits them.
 OF_PROVIDERS = "(google|alloydb|aws|rds|aurora|apg|azure)_[a-z0-9_]+|azure|pgaadauth"
-# The expressions that PostgreSQL evaluates when it stores a row. The table ID 0 stands for any table.
+# Selects the expressions that PostgreSQL evaluates when it stores a row, with their table's OID. The OID 0 stands for any table.
 CODE_OF_ROWS = r"""
     SELECT conrelid, conbin::text FROM pg_constraint
     UNION ALL SELECT indrelid, concat(indexprs, indpred) FROM pg_index
     UNION ALL SELECT tgrelid, concat(':funcid ', tgfoid, tgqual) FROM pg_trigger WHERE tgenabled IN ('R', 'A')
     UNION ALL SELECT 0, ':funcid ' || rngsubdiff::oid FROM pg_range"""
-# The expressions that PostgreSQL may evaluate as early as in CREATE TABLE.
+# Selects the expressions that PostgreSQL may already evaluate during CREATE TABLE: generated columns and partition keys.
 CODE_OF_TABLES = """
     SELECT adrelid, adbin::text FROM pg_attrdef JOIN pg_attribute ON attrelid = adrelid AND attnum = adnum WHERE attgenerated <> ''
     UNION ALL SELECT 0, partexprs::text FROM pg_partitioned_table"""
@@ -52,7 +52,7 @@ def relations(cursor: Any, condition: str) -> list[tuple[str, str]]:
 
 
 def tables(cursor: Any, condition: str = "true") -> list[tuple[int, str]]:
-    """Returns the OID and the quoted name of each table that has rows of its own."""
+    """Returns the OID and the quoted name of each ordinary table or partition. Partitioned tables hold no rows, and are omitted."""
     return sql.rows(cursor, f"SELECT c.oid, c.oid::regclass::text FROM {RELATIONS} AND relkind = 'r' AND {condition} ORDER BY c.oid")
 
 
@@ -61,14 +61,14 @@ def publishable_tables(cursor: Any) -> dict[int, str]:
 
 
 def columns(cursor: Any, table: str, generated: bool = False) -> str:
-    """Returns the quoted columns, sorted by name, because a restore can change the order of an inheriting table's columns."""
+    """Returns the quoted column names as one string. They are sorted, because a restore can reorder an inheriting table's columns."""
     return ", ".join(name for name, in sql.rows(
         cursor, "SELECT quote_ident(attname) FROM pg_attribute WHERE attrelid = %s::regclass AND attnum > 0 AND NOT attisdropped AND "
                 "(%s OR attgenerated = '') ORDER BY attname", table, generated))
 
 
 def own_types(cursor: Any) -> dict[str, int]:
-    """The OIDs of the types that PostgreSQL does not have built in, and that drivers look up once."""
+    """Returns the user-defined types' OIDs by name. Drivers cache these OIDs, so a shard move has to detect whether they change."""
     return dict(sql.rows(cursor, "SELECT t.oid::regtype::text, t.oid FROM pg_type t LEFT JOIN pg_class c ON c.oid = typrelid "
                                  "WHERE t.oid >= 16384 AND typcategory <> 'A' AND coalesce(relkind, 'c') = 'c'"))
 
@@ -89,7 +89,7 @@ def refuse(cursor: Any, messages: dict[str, str], only: str = "true") -> None:
 
 
 def check_comparable(cursor: Any, oids: list[int]) -> None:
-    """Refuses a table without a key if a column, such as json, has no equality. The subscriber finds its rows by all columns."""
+    """Refuses a keyless table with a column whose type has no `=`, such as json. Without a key, replication finds rows by all columns."""
     for _, table in tables(cursor, among(oids) + " AND NOT EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND indimmediate AND "
                                                  "indisvalid AND (indisprimary OR indisreplident))"):
         try:
@@ -100,7 +100,8 @@ def check_comparable(cursor: Any, oids: list[int]) -> None:
 
 
 def untrusted_functions(cursor: Any, code: str, oids: list[int] | None = None) -> list[str]:
-    """Returns the functions in `code` that a non-superuser has written, and the built-in ones that run a query."""
+    """Returns the unsafe functions called by the expressions that the query `code` selects. A function is unsafe if a non-superuser owns
+    it, or if it is a built-in that runs a query."""
     return [name for name, in sql.rows(
         cursor, rf"SELECT DISTINCT p.oid::regprocedure::text FROM ({code}) AS code (relation, tree), "
                 r"regexp_matches(tree, ':(?:op)?funcid (\d+)', 'g') AS called JOIN pg_proc p ON p.oid = called[1]::oid "
@@ -112,21 +113,23 @@ def check_tables(cursor: Any, oids: list[int], target_version: int) -> None:
     """Refuses tables that cannot be replicated. It does not check the replica identity, which is left to the caller."""
     refuse(cursor, {**UNPUBLISHABLE, **NOT_OWNED}, among(oids))
     check_comparable(cursor, oids)
-    # Before PostgreSQL 16 these functions run as the subscription's owner, who can point it at another server.
+    # Before PostgreSQL 16, replication runs a table's functions, such as those in its constraints, as the subscription's owner. An
+    # untrusted function could then point the subscription at another server.
     if target_version < 160000 and (found := untrusted_functions(cursor, f"{CODE_OF_ROWS} UNION ALL {CODE_OF_TABLES}", oids)):
         raise Unfit(f"before PostgreSQL 16, replication would run {some(found)} with more than the application's privileges: use 16 or "
                     "later, or review the function and run ALTER FUNCTION ... OWNER TO postgres")
 
 
 def check_nothing_stays_behind(cursor: Any) -> None:
-    """Refuses data that the move of a whole database would leave behind. A shard's empty unsharded tables need no replication."""
+    """Raises Unfit if the database has data that replication would not copy: large objects, or unlogged tables that are not empty."""
     refuse(cursor, UNPUBLISHABLE, "pg_relation_size(c.oid) > 0")
     if sql.rows(cursor, "SELECT FROM pg_largeobject_metadata LIMIT 1"):
         raise Unfit("large objects are not replicated: store them as bytea, and remove them with lo_unlink()")
 
 
 def check_no_jobs(cursor: Any, database: str) -> None:
-    """Refuses pg_cron jobs of `database`, which would fail once it is closed. `cursor` is in a source database that may have pg_cron."""
+    """Refuses to move `database` while it has active pg_cron jobs, because they would stay behind and fail. Only the jobs stored in the
+    database of `cursor` are checked."""
     if not sql.rows(cursor, "SELECT FROM pg_extension WHERE extname = 'pg_cron'"):
         return
     where = sql.rows(cursor, "SELECT current_database()")[0][0]
@@ -141,7 +144,7 @@ def check_no_jobs(cursor: Any, database: str) -> None:
 
 
 def check_event_functions(cursor: Any) -> None:
-    """Refuses event triggers whose untrusted functions a superuser's DDL would run."""
+    """Refuses event triggers that would run a non-superuser's function during a superuser's DDL."""
     if found := sql.untrusted_event_triggers(cursor):
         raise Unfit(f"an event trigger would run {some(found)} as a superuser: drop the trigger, or review the function and run "
                     "ALTER FUNCTION ... OWNER TO postgres")

@@ -1,7 +1,8 @@
-"""What logical replication does not carry, and the comparison of two copies.
+"""Copies the data that logical replication leaves out when a database is moved, and compares the copy (`target`) with its source
+(`origin`).
 
-Sequences are copied while the source is closed. Materialized views and the tables of extensions may be large, so they are copied
-before that, and again whenever they have changed."""
+At the end of a move, the source refuses connections for a moment, and the sequences are copied then. Materialized views and the tables of
+extensions may be too large for that, so they are copied earlier, and again whenever they have changed."""
 import dataclasses
 import tempfile
 from typing import Any
@@ -11,23 +12,24 @@ import psycopg2
 from .. import paths, sql
 from . import Problem, Unfit, access, catalog, some
 
-# The tables of extensions, except those of pg_cron, which would run its jobs in the copy too.
+# Selects the tables of extensions. It omits cloud providers' extensions, and pg_cron, whose jobs would otherwise run in the copy too.
 OF_EXTENSIONS = f"""
     pg_class c JOIN pg_depend ON classid = 'pg_class'::regclass AND objid = c.oid AND deptype = 'e'
     JOIN pg_extension e ON refclassid = 'pg_extension'::regclass AND e.oid = refobjid AND extname !~ '^(pg_cron|{catalog.OF_PROVIDERS})$'"""
 OF_A_PROVIDER = f"""EXISTS (
     SELECT FROM pg_depend JOIN pg_extension e ON e.oid = refobjid
     WHERE classid = 'pg_class'::regclass AND objid = c.oid AND deptype = 'e' AND extname ~ '^({catalog.OF_PROVIDERS})$')"""
-# A value that changes with each write to a table, once the writer's session has ended or reported its statistics.
+# SQL for a value that changes when a table is written. It uses statistics, so a write shows only once its session reports them or ends.
 VERSION = ("concat_ws(' ', relfilenode, relispopulated, pg_stat_get_tuples_inserted(c.oid), pg_stat_get_tuples_updated(c.oid), "
            "pg_stat_get_tuples_deleted(c.oid))")
-OF_A_REFRESH = ("search_path", "timezone", "datestyle", "intervalstyle", "extra_float_digits", "bytea_output")  # see source.SESSION
+# The settings that source.SESSION overrides, and that are reset to their defaults for refreshing a materialized view.
+OF_A_REFRESH = ("search_path", "timezone", "datestyle", "intervalstyle", "extra_float_digits", "bytea_output")
 
 
 @dataclasses.dataclass(frozen=True)
 class ExtensionTable:
-    extension: str  # with its version
-    condition: str | None  # which rows are the user's, as pg_dump selects them; None: the extension declares none as such
+    extension: str  # the extension's name and version
+    condition: str | None  # the WHERE clause with which pg_dump selects the user's rows; None if it dumps no rows
     is_readable: bool
 
     @property
@@ -52,7 +54,7 @@ def let_worker_use_extensions(superuser: Any, owner: str, privileges: str) -> No
 
 
 def copy_grants_on_extensions(origin: Any, superuser: Any, owner: str) -> None:
-    """Copies the owner's privileges on the objects of extensions, which it does not own and could otherwise not use."""
+    """Copies the privileges that the database's owner was granted on extensions' objects, which belong to another role."""
     for command, in sql.rows(origin, f"""
             SELECT format('GRANT %%s ON %%s TO %%I', privilege_type, name, %s) FROM (
                 SELECT c.oid::regclass::text, relacl, relowner FROM {OF_EXTENSIONS}
@@ -64,7 +66,8 @@ def copy_grants_on_extensions(origin: Any, superuser: Any, owner: str) -> None:
 
 
 def share_extensions(original: access.Database, copy: access.Database) -> None:
-    """Gives the mover and the owner access to the extensions' objects, for a copy between two of the operator's databases."""
+    """Grants access to the extensions' objects to the OWNER-mover roles, which move the data, and to the copy's owner. Needs a
+    superuser."""
     with original.as_superuser.connect() as old, copy.as_superuser.connect() as new:
         let_worker_use_extensions(old, original.owner, "SELECT")
         let_worker_use_extensions(new, copy.owner, "ALL")
@@ -92,7 +95,8 @@ def checksum(cursor: Any, table: str, condition: str, recode: bool = False) -> A
 
 
 def carried_extension_tables(origin: Any, target: Any, whole: bool) -> dict[str, tuple[str, str]]:
-    """Returns the extension tables to copy, with each side's row condition. Tables without user rows need the same version."""
+    """Returns the extension tables to copy, each with its row conditions for origin and target. Tables that an extension marks for pg_dump
+    are copied. Others are copied only in a move of the `whole` database, not of a shard, and only if the extension's versions match."""
     theirs, found = extension_tables(target), {}
     for name, table in extension_tables(origin).items():
         if name not in theirs:
@@ -114,17 +118,17 @@ def filled_views(cursor: Any) -> list[str]:
 
 
 def refresh_views(target: Any, filled: list[str], only: set[str] | None = None) -> None:
-    """Refreshes materialized views, oldest first, so that a view of a restored schema comes after those that it reads."""
+    """Refreshes materialized views in OID order. That is dependency order, because pg_restore creates a view after the views it reads."""
     for view, in sql.rows(target, f"SELECT c.oid::regclass::text FROM {catalog.RELATIONS} AND relkind = 'm' ORDER BY c.oid"):
         if only is None or view in only:
-            # The refresh uses the database's own settings, on which the rows can depend, and sees the rows as the view's owner does.
+            # A view's rows can depend on settings such as the time zone and on row security, so this session's overrides are undone first.
             target.execute("".join(f"SET LOCAL {name} TO DEFAULT; " for name in OF_A_REFRESH) +
                            f"SET LOCAL row_security = on; REFRESH MATERIALIZED VIEW {view}" +
                            ("" if view in filled else " WITH NO DATA"))
 
 
 class Unreplicated:
-    """The materialized views and the extensions' tables of one copy. `whole` is false for a split, whose source stays in use."""
+    """Copies materialized views and extensions' tables, which are not replicated. `whole` is false if the copy gets only one shard."""
 
     def __init__(self, whole: bool = True) -> None:
         self._whole = whole
@@ -134,7 +138,8 @@ class Unreplicated:
         return [name for name, version in now.items() if self._copied.get(name) != version]
 
     def update(self, origin: Any, target: Any, seen: dict[str, str]) -> None:
-        """Copies what has changed. `seen` is the result of versions() from before the copy last caught up."""
+        """Copies the materialized views and extension tables that have changed. First read `seen` with versions(origin), then wait for
+        replication to catch up, and then call this."""
         changed = set(self.changed(seen))
         tables = {name: rows for name, rows in carried_extension_tables(origin, target, self._whole).items() if name in changed}
         if any(checksum(origin, name, ours) != checksum(target, name, theirs) for name, (ours, theirs) in tables.items()):
@@ -144,7 +149,7 @@ class Unreplicated:
 
     @staticmethod
     def _replace(origin: Any, target: Any, tables: dict[str, tuple[str, str]]) -> None:
-        """Replaces the rows of all tables in one transaction and in the order of their creation, because of their foreign keys."""
+        """Replaces the rows of `tables` in one transaction. For foreign keys, it deletes in reverse OID order, and inserts in OID order."""
         target.execute("BEGIN; SET LOCAL search_path TO DEFAULT")
         try:
             for name, (_, rows) in reversed(tables.items()):
@@ -159,7 +164,7 @@ class Unreplicated:
         target.execute("COMMIT")
 
     def check_current(self, origin: Any) -> None:
-        """Fails if something has changed since the last update. Call it while the source is closed."""
+        """Raises Problem if a view or table has changed since the last update(). Call it while the source refuses connections."""
         if changed := self.changed(versions(origin)):
             raise Problem(f"{some(changed)} changed while being copied: it is tried again, and works once that pauses")
 
@@ -185,19 +190,20 @@ def copy_sequences(origin: Any, target: Any) -> None:
 
 
 def check_sequences(origin: Any, target: Any) -> None:
-    """Fails if a sequence differs in the copy. Call it before the commit, because no snapshot keeps a sequence's value."""
+    """Raises Problem if a sequence differs in the copy. Call it before clients write to the copy: no snapshot hides their nextval calls."""
     copied = sequence_values(target)
     if different := [name for name, value in sequence_values(origin).items() if copied.get(name) != value]:
         raise Problem(f"the sequence {some(different)} has another value in the copy: it is tried again")
 
 
 def begin_comparison(target: Any) -> None:
-    """Takes the snapshot for the comparison. It must precede the commit, because clients write again right afterwards."""
+    """Takes the snapshot in which the copy is compared with its source. Call it before clients switch to the copy and write to it."""
     target.execute("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SELECT 1")
 
 
 def everything(origin: Any) -> dict[str, str]:
-    """Returns every table that the catalog lists, whether it was copied or not, with the condition for the user's rows."""
+    """Returns all tables to compare, even uncopied extension tables. Each maps to an SQL condition for the rows to compare, often
+    "true"."""
     of_extensions = extension_tables(origin)
     return {name: of_extensions[name].rows if name in of_extensions else "true" for name, in sql.rows(
         origin, "SELECT oid::regclass::text FROM pg_class c WHERE oid >= 16384 AND relkind = 'r' AND relpersistence <> 't' AND "
@@ -205,7 +211,8 @@ def everything(origin: Any) -> dict[str, str]:
 
 
 def differences(origin: Any, target: Any, filters: dict[str, str], is_part: bool = False) -> tuple[list[str], dict[str, int]]:
-    """Returns the tables that differ or cannot be compared, and the origin's row counts. With `is_part`, the filters select a shard."""
+    """Returns the tables that differ or cannot be compared, and the origin's row counts. `filters` maps each table to an SQL condition for
+    the rows to compare. With `is_part`, the target holds only one shard, so all its rows are compared with the origin's filtered rows."""
     recode = len({cursor.connection.get_parameter_status("server_encoding") for cursor in (origin, target)}) > 1
     different, counts = [], {}
     for table, rows in filters.items():
@@ -220,7 +227,7 @@ def differences(origin: Any, target: Any, filters: dict[str, str], is_part: bool
         except (psycopg2.ProgrammingError, psycopg2.DataError):
             different.append(table)
         finally:
-            target.execute("ROLLBACK TO comparison; RELEASE comparison")  # so that a migration does not wait for this table
+            target.execute("ROLLBACK TO comparison; RELEASE comparison")  # releases the table lock, which could block DDL
     if not is_part and sql.rows(origin, "SELECT FROM pg_largeobject_metadata LIMIT 1"):
         different.append("large objects")
     return different, counts

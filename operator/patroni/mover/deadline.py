@@ -1,5 +1,5 @@
-"""A deadline for the statements that run while a database is closed. statement_timeout cannot provide it, because a frozen server
-enforces nothing, and its kernel still answers keepalives."""
+"""A client-side timeout for the statements that run while a database is closed to clients during a move. statement_timeout is not enough,
+because a frozen server cannot enforce it, and TCP keepalives still get answers from its kernel."""
 import contextlib
 import os
 import socket
@@ -18,8 +18,8 @@ class Overdue(Problem):
 
 @contextlib.contextmanager
 def within(seconds: float, cursors: Iterable[Any], what: str) -> Iterator[None]:
-    """Disconnects the sessions if the block takes longer. A statement that was sent may still run, so the block must not contain the
-    commit of a move."""
+    """Disconnects `cursors` if the `with` block takes longer than `seconds`. The server may still run a statement that was already sent. So
+    keep the commit that completes a database move out of the block: it could succeed although the block reports a timeout."""
     expired = threading.Event()
     with contextlib.ExitStack() as stack:
         # The sockets are duplicated, because libpq may close a descriptor, and its number may be used again.

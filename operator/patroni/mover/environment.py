@@ -1,4 +1,4 @@
-"""The settings with which a database's sessions begin. pg_dump leaves them out, and the results of queries depend on them."""
+"""Copies the session defaults of a database, such as its time zone and search_path. pg_dump omits them, but they affect query results."""
 import re
 from typing import Any
 
@@ -8,13 +8,14 @@ from psycopg2 import extensions
 from .. import sql
 from . import Unfit, access
 
-# Settings that change query results, so an import also takes them from the configuration of the source's server.
+# Settings that change query results. An import copies them even if they are set only in the source server's configuration.
 OF_RESULTS = ("timezone", "timezone_abbreviations", "datestyle", "intervalstyle", "search_path", "default_text_search_config",
               "lc_monetary", "lc_numeric", "lc_time", "bytea_output", "extra_float_digits", "xmlbinary", "xmloption", "array_nulls",
               "transform_null_equals", "standard_conforming_strings", "default_transaction_isolation")
-# Settings that the operator decides: an import keeps no tablespaces, and `database.durability` has to hold.
+# Settings that an import does not copy: it keeps no tablespaces, and `database.durability` decides synchronous_commit.
 OF_THE_OPERATOR = ("default_tablespace", "temp_tablespaces", "synchronous_commit")
-# Settings that change results too, but need a superuser's review or a library of the image.
+# An import fails if the source sets one of these. Dropping them would change results, and copying them needs a superuser's review or a
+# shared library that the PostgreSQL image may lack.
 IMMOVABLE = ("session_replication_role", "session_preload_libraries", "local_preload_libraries")
 
 Settings = dict[str, str]  # by name, in lower case
@@ -29,8 +30,9 @@ def stored(cursor: Any, database: str, role: str | None) -> Settings:
 
 
 def store(superuser: Any, database: str, settings: Settings, role: str | None = None) -> None:
-    """Replaces the settings of the database, or of `role` in it. Writes to the catalog, because ALTER DATABASE would quote a list again."""
-    spelled = dict(sql.rows(superuser, "SELECT lower(name), name FROM pg_settings"))  # RESET finds no other spelling
+    """Replaces the settings of the database, or of `role` in it. It writes to pg_db_role_setting directly, because ALTER DATABASE would
+    quote a list such as the search_path `a, b` as one item."""
+    spelled = dict(sql.rows(superuser, "SELECT lower(name), name FROM pg_settings"))  # a later RESET needs the exact case, as in TimeZone
     entries = [f"{spelled.get(name, name)}={value}" for name, value in settings.items()]
     superuser.execute("""
         SET LOCAL synchronous_commit = local;
@@ -42,7 +44,7 @@ def store(superuser: Any, database: str, settings: Settings, role: str | None = 
 
 
 def of_session(application: Any) -> Settings:
-    """The values of OF_RESULTS and of the URI's `options`, as a new session of the application has them."""
+    """Returns the values with which the session `application` began, for the settings in OF_RESULTS and in its URI's `options`."""
     of_uri = re.findall(r"(?:-c\s*|--)([\w.]+)=", application.connection.get_dsn_parameters().get("options", ""))
     found = dict(sql.rows(application, "SELECT lower(name), reset_val FROM pg_settings"))
     return {name: found[name] if name in found else sql.rows(application, "SELECT current_setting(%s)", name)[0][0]
@@ -50,7 +52,7 @@ def of_session(application: Any) -> Settings:
 
 
 def without_user(search_path: str, application: Any, owner: str) -> str:
-    """Returns a search_path that finds the same schemas when `owner` is the user."""
+    """Returns `search_path` with "$user" replaced by the source's user name, if "$user" would mean another schema for `owner`."""
     user, = sql.rows(application, "SELECT current_user")[0]
     if user == owner or not sql.rows(application, "SELECT FROM pg_namespace WHERE nspname IN (%s, %s)", user, owner):
         return search_path
@@ -69,8 +71,9 @@ def check_value(superuser: Any, name: str, value: str, login: str) -> None:
 
 
 def carry(application: Any, target: access.Database) -> None:
-    """Gives an imported database the settings of the session `application`. The schema has to be there, because a setting can name
-    one of its objects. Settings of the login go to the owner alone: its timeouts would otherwise end the replication."""
+    """Gives the imported database `target` the settings of `application`, a session on the source. Restore the schema first, because a
+    setting can name an object in it. A setting of the source's role, such as a timeout, is set only for `target`'s owner. Set for the whole
+    database, the timeout would also end the import's own replication."""
     database, login, quoted = sql.rows(application, "SELECT current_database(), session_user, quote_ident(session_user)")[0]
     of_all, of_login = stored(application, database, None), stored(application, database, login)
     wanted = {**of_login, **of_session(application)}
@@ -85,7 +88,7 @@ def carry(application: Any, target: access.Database) -> None:
     def is_carried(name: str, value: str) -> bool:
         if name not in known:
             return "." in name
-        # As a setting of the database, `off` would defeat the stop of writes.
+        # default_transaction_read_only=off is not copied, because it would override the read-only mode that protects a full volume.
         is_default = (name in OF_RESULTS and name not in of_login or name == "default_transaction_read_only") and value == known[name][1]
         return known[name][0] == "user" and name not in OF_THE_OPERATOR and not is_default
 

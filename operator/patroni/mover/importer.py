@@ -1,9 +1,7 @@
-"""`database.import`, as a duty of the primary. Each step is recorded in this database before it acts, so whichever member is the
-primary finishes or undoes it:
-
-    Checking > Preparing > Copying > Following > Fencing > Done
-                   ^----------'----------'   ^------'        or Cancelling > Cancelled
-"""
+"""Runs `database.import` on the primary: copies an external database (the source) by logical replication, and then switches to the copy.
+Each step is recorded in the database before it starts, so that a new primary can finish or undo it. The steps are:
+    Checking > Preparing > Copying > Following (replicating changes) > Fencing (closing the source to clients) > Done
+A restarted copy returns to Preparing, and a failed Fencing to Following. A cancelled import goes through Cancelling to Cancelled."""
 import dataclasses
 import json
 import logging
@@ -19,13 +17,13 @@ from .. import contract, declared_objects, estimates, paths, sql
 from . import Problem, Unfit, access, contents, move, replication, schema, some, source
 
 MOUNT = "import"
-LOGIN_MOUNT = "import-login"  # the application's Secret, if replication has another one
+LOGIN_MOUNT = "import-login"  # the Secret with the application's login to the source; absent if replication uses the same login
 SHOWN_AS = {"Preparing": "Copying", "Fencing": "CuttingOver", "Cancelling": "CuttingOver"}
 POLL_SECONDS = 3
 RETRY_SECONDS = 10
-RETRY_COPY_SECONDS = 60  # each attempt dumps the schema and creates a database
-APPLICATION_SECONDS = 60  # the time between two checks of the application's settings and restrictions
-KEPT = "app-copy-"  # the name prefix of a complete copy that is kept because it may have rows which the source lacks
+RETRY_COPY_SECONDS = 60  # longer, because each attempt to start the copy dumps the schema and creates a database
+APPLICATION_SECONDS = 60  # how often the application's settings and access restrictions are read from the source again
+KEPT = "app-copy-"  # the name prefix of an earlier copy that is kept because the source may have lost some of its rows
 CONSENT = " accept-loss"  # the suffix of a request that accepts the loss of data
 APPLICATION = declared_objects.APPLICATION
 
@@ -38,7 +36,7 @@ def address_of_secret() -> dict[str, str]:
         raise Problem("the Secret of `database.import` does not exist, or has no key `uri`")
     address = source.parse(uri.strip())
     if paths.secret(MOUNT, "ca.crt"):
-        # With libpq's default, a certificate that does not fit leads to a connection without TLS.
+        # verify-full is the default here, because libpq's own default falls back to plain text if the certificate is invalid.
         address = {"sslmode": "verify-full", **address, "sslrootcert": os.path.join(paths.MOUNTS, MOUNT, "ca.crt")}
     return address
 
@@ -48,14 +46,15 @@ def source_of_secret() -> source.Source:
 
 
 def application_of_secret() -> source.Source:
-    """Only the login and the options come from the application's URI, which may lead to a pooler or have a driver's own parameters."""
+    """Returns the source database with the application's login. Only the user, password and options are taken from the application's URI,
+    because the rest may be meant for a pooler or a particular driver."""
     if not os.path.isdir(os.path.join(paths.MOUNTS, LOGIN_MOUNT)):
         return source_of_secret()
     try:
         uri = urllib.parse.urlsplit((paths.secret(LOGIN_MOUNT, "uri") or "").strip())
         given = {"user": uri.username or "", "password": uri.password or "", "options": "",
                  **{name: value for name, _, value in (one.partition("=") for one in uri.query.split("&"))}}
-    except ValueError:  # the error's text can quote the password
+    except ValueError:  # not reported, because the error's text can quote the password
         given = {"user": ""}
     if not given["user"]:
         raise Problem("the Secret of `database.import.secretName` needs the key `uri`, as postgresql://USER:PASSWORD@HOST:PORT/DATABASE")
@@ -92,7 +91,7 @@ class Importer:
         self._kept: list[str] = []
         self._problem = ""
         self._next = 0.0
-        self._next_check = 0.0  # when to check the application's settings again
+        self._next_check = 0.0  # when to read the application's settings from the source again
         self._pause = RETRY_SECONDS  # the wait after the current step fails
         self._request = ""
 
@@ -105,7 +104,7 @@ class Importer:
         return ""
 
     def tag(self) -> contract.ImportTag | None:
-        """Returns the import's tag, or None until the state is known. The lag is coarse, because a tag is an annotation."""
+        """Returns the import's status, or None until it is known. The lag is rounded, because each change rewrites a pod annotation."""
         state, progress = self._state, self._progress
         if not state:
             return None
@@ -131,7 +130,7 @@ class Importer:
                 self._state, self._kept = load(), kept_copies()
                 self._step(settings)
             else:
-                source_of_secret()  # the subscription needs the password file as soon as this member is promoted
+                source_of_secret()  # writes the password file, which the subscription needs once this standby is promoted
             self._next = time.monotonic() + POLL_SECONDS
         except (Problem, psycopg2.Error) as error:
             if is_primary and source.text_of(error) != self._problem:
@@ -182,7 +181,7 @@ class Importer:
         self._record(step="Preparing", slot="scalableapp_" + secrets.token_hex(6), copies=0, estimate=estimates.of_import(size))
 
     def _loss_of_source(self) -> str:
-        """Returns why the copy may be the only one left, or an empty string if the source still has its data."""
+        """Returns the reason to believe that the source's data is lost, or an empty string if the source still has its data."""
         try:
             mover = self._move()
             if self._state.get("closed"):
@@ -225,7 +224,8 @@ class Importer:
                      restrictions=commands, restricted=None)
 
     def _begin_again(self, mover: move.Move, why: str, slot_is_lost: bool) -> None:
-        """Restarts the copy. If the slot is lost, a complete copy is kept, because the source may no longer have all its rows."""
+        """Starts the copy from scratch. If the source has lost its replication slot, it may also have lost rows that only the copy still
+        has. In that case, a finished copy is renamed instead of dropped."""
         if mover.source_is_empty():
             raise Problem("the source has none of the copy's tables, so the copy stays: use it with `import cutover --accept-loss`, or "
                           "delete it with `import cancel --accept-loss`")
@@ -283,7 +283,7 @@ class Importer:
                 step="Done", request=request, pending=None, refusal=None, restrictions=None, restricted=None))
             self._record(different=some(different) or None)
         except (Problem, psycopg2.Error) as error:
-            # A commit without an answer may still count, so the record decides.
+            # The step "Done" may have been committed despite the error. So reload the state, and give up only if it was not.
             self._state = load()
             if self._state["step"] == "Fencing":
                 self._give_up_cutover(source.text_of(error))

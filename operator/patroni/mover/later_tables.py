@@ -1,10 +1,11 @@
-"""Forces row-level security on each table for which a later migration enables it.
+"""Event triggers that add FORCE ROW LEVEL SECURITY whenever a migration enables row-level security on a table of an imported database.
 
-A login that did not own the tables was bound by every new policy. In an imported database the application is the owner, so its usual
-migration would protect nothing. The event triggers act only when security is switched on, so a migration can still say NO FORCE.
+An import makes the application the owner of its tables, even if another role owned them before. Policies apply to an owner only with FORCE,
+so a policy that a later migration adds would silently protect nothing. The triggers act only at the moment when row-level security is
+enabled, so a migration can still set NO FORCE afterwards.
 
-A superuser owns the function, which runs with the privileges of the migration and calls none of the application's code. It is never
-restored from a dump: the mover and a streamed copy install it themselves if their origin has it."""
+A superuser owns the trigger function. The function runs with the migration's privileges and calls none of the application's code. It is
+never restored from a dump. Instead, the code that moves or copies a database installs the triggers again if the source has them."""
 from typing import Any
 
 from .. import sql
@@ -12,7 +13,9 @@ from . import catalog
 
 SCHEMA = catalog.LATER_TABLES
 REMOVE = f"DROP SCHEMA IF EXISTS {SCHEMA} CASCADE"
-# The setting is empty at the end of DETACH PARTITION CONCURRENTLY, which commits in between.
+# Creates the event triggers. Before an ALTER TABLE, they save the tables that have row-level security in `secured`, a setting that lasts
+# for one transaction. Afterwards they add FORCE to each altered table that has newly got row-level security. DETACH PARTITION CONCURRENTLY
+# commits midway, which clears `secured`, and no table gets FORCE then.
 INSTALL = f"""
     {REMOVE};
     CREATE SCHEMA {SCHEMA};
@@ -40,7 +43,8 @@ def are_forced(cursor: Any) -> bool:
 
 
 def would_bind(origin: Any, login: str) -> bool:
-    """Whether a policy on a new table would bind `login`: other roles own most tables, or one that has row-level security."""
+    """Whether the policies of a future table would likely apply to `login` in the source database. That is assumed if other roles own most
+    of the tables, or own any table that has row-level security."""
     return bool(sql.rows(origin, f"""
         SELECT avg(is_foreign::int) > 0.5 OR bool_or(is_foreign AND relrowsecurity) FROM (
             SELECT relrowsecurity, NOT pg_has_role(r.oid, relowner, 'USAGE') AS is_foreign FROM pg_roles r, {catalog.RELATIONS} AND

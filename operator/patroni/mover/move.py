@@ -1,4 +1,4 @@
-"""The steps of an import into a database on the local server. The caller records each step before it runs, and may repeat it."""
+"""The steps that import a remote database (the source) into the local server (the copy). The caller may repeat an interrupted step."""
 import contextlib
 import dataclasses
 import shutil
@@ -13,12 +13,13 @@ from .. import sql
 from . import Problem, access, catalog, contents, environment, replication, restrictions, schema, single_owner, some, source, trial
 from .deadline import within
 
-CATCH_UP_SECONDS = 30  # the limit for catching up while the source is closed
-CUTOVER_SECONDS = 90  # from closing the source to the commit
-MOST_LAG_BYTES = 64 << 20  # the largest lag at which the source may be closed
+CATCH_UP_SECONDS = 30  # how long replication may take to catch up while the source refuses connections
+CUTOVER_SECONDS = 90  # the timeout from closing the source to clients until the cutover is committed
+MOST_LAG_BYTES = 64 << 20  # the largest replication lag at which a cutover may start
 USABLE_SHARE = 0.7  # the share of the free space that data may take; WAL needs the rest
 
-Login = Callable[[], source.Source]  # a function, so that a cancellation works without its Secret
+# Returns a login to the source. It is a function so that the Secret is read only when needed: cancelling an import must work without it.
+Login = Callable[[], source.Source]
 
 
 def unsubscribe(name: str, database: str) -> None:
@@ -45,7 +46,8 @@ def restrict(superuser: Any, commands: list[str]) -> None:
 
 
 def use_without_source(name: str, target: access.Database, commands: list[str]) -> None:
-    """Puts the copy into use with `commands`, the last known restrictions. Each sequence continues after the values in its columns."""
+    """Puts the copy into use after the source is lost. It advances each sequence past the values in its columns. It then runs `commands`,
+    the SQL that limits the application's privileges as they were last seen at the source."""
     unsubscribe(name, target.name)
     with target.connect() as cursor:
         for sequence, table, column, rises in sql.rows(cursor, f"""
@@ -67,7 +69,7 @@ class Move:
     source: source.Source
     name: str  # the name of the slot, the publication and the subscription
     target: access.Database
-    application: Login  # the application's own login at the source
+    application: Login  # connects to the source with the application's own credentials
 
     def check_empty(self) -> None:
         with sql.superuser(self.target.name) as target:
@@ -91,7 +93,7 @@ class Move:
                               "owner's role")
             catalog.refuse(cursor, {**catalog.NOT_OWNED, **catalog.HIDDEN})
             catalog.check_tables(cursor, [oid for oid, _ in catalog.tables(cursor)], target.connection.server_version)
-            catalog.refuse(cursor, catalog.NO_IDENTITY)  # checked last, because its advice does not suit every table
+            catalog.refuse(cursor, catalog.NO_IDENTITY)  # advises adding a key, which would not help the tables that check_tables() refuses
             catalog.check_nothing_stays_behind(cursor)
             catalog.check_schema(cursor, target)
             contents.check_readable(cursor)
@@ -106,7 +108,7 @@ class Move:
         return int(size)
 
     def _check_application(self) -> str:
-        """Returns the role as which the application acts at the source."""
+        """Checks that the application's access can be reproduced in the copy. Returns the application's role at the source."""
         with self.application().connect() as application:
             login = str(sql.rows(application, "SELECT current_user")[0][0])
         with self.source.connect() as cursor, self.source.connect_beside() as beside, sql.superuser() as target:
@@ -117,7 +119,8 @@ class Move:
         return login
 
     def follow_application(self) -> list[str]:
-        """Gives the copy the settings that the application has at the source now, and returns its restrictions. No dump has either."""
+        """Copies the application's session settings, such as search_path, from the source. Returns the SQL commands that restrict its
+        access as at the source (restrictions.py). pg_dump carries over neither."""
         return self._follow_application(self.target)
 
     def _follow_application(self, into: access.Database) -> list[str]:
@@ -128,7 +131,8 @@ class Move:
             return restrictions.read(cursor, login, superuser, into.owner, is_import=True)
 
     def locale(self) -> access.Locale:
-        """Returns the source's locale, or {} if this cluster was created with a `database.locale` other than the default."""
+        """Returns the locale for the copy, which is normally the source's. If the user has set `database.locale` to something other than
+        the default, returns {}, and the copy gets this cluster's locale."""
         with self.source.connect() as cursor, sql.superuser() as target:
             own = access.locale_of(target, "template0")
             is_default = own["LC_COLLATE"] == "C.UTF-8" and own["LOCALE_PROVIDER"] != "icu"
@@ -158,7 +162,8 @@ class Move:
                 restrictions.impose(superuser, commands)
 
     def start(self) -> tuple[schema.Baseline, list[str]]:
-        """Copies the schema and starts the replication. Returns the schema's baseline and the application's restrictions."""
+        """Copies the schema and starts replication. Returns hashes that reveal later changes of the source's schema, and the SQL commands
+        that limit the application's privileges in the copy to those at the source."""
         with self.source.connect() as cursor:
             stored, tables = schema.storage(cursor), catalog.tables(cursor)
             baseline = schema.Baseline.of(stored, self._copy_schema(cursor, self.target), self.target.as_superuser)
@@ -166,7 +171,8 @@ class Move:
             source.publish(cursor, self.name, {name: "true" for _, name in tables})
             source.create_slot(cursor, self.name)
         with sql.superuser(self.target.name) as target:
-            # The source forgets what is confirmed, so a standby that may take over must have it first.
+            # The subscription confirms a change only when this cluster's standby has it too. The source discards confirmed WAL, so it could
+            # not resend a change that a failover here has lost.
             replication.subscribe(target, self.name, self.source.conninfo(), self.target.owner, "synchronous_commit = 'on'")
         return baseline, commands
 
@@ -185,7 +191,7 @@ class Move:
             return bool(catalog.relations(cursor, catalog.IS_HIDDEN))
 
     def source_is_empty(self) -> bool:
-        """Whether the source has none of the copy's tables, as after it was recreated."""
+        """Whether the source has none of the tables that were copied from it, as when someone has dropped and recreated the source."""
         with self.source.connect() as cursor, sql.superuser(self.target.name) as target:
             copied = set(catalog.relations(target, "relkind = 'r'"))
             return bool(copied) and copied.isdisjoint(catalog.relations(cursor, "relkind = 'r'"))
@@ -197,8 +203,9 @@ class Move:
             contents.copy_sequences(cursor, target)
 
     def prepare_cutover(self, baseline: schema.Baseline, unreplicated: contents.Unreplicated) -> list[str]:
-        """Does everything that can fail or take long while the source is still open. Returns the restrictions, which are read last, so that
-        a later GRANT or REVOKE changes the fingerprint."""
+        """Does the slow or risky part of the cutover (the switch to the copy) while the source still accepts clients. Returns the SQL
+        commands that give the application the same privileges as at the source. The privileges are read after the schema check, so a GRANT
+        or REVOKE that the commands miss is also newer than that check, and cut_over() detects it as a schema change."""
         with self.source.connect() as cursor, self.target.connect() as target:
             seen = contents.versions(cursor)
             self._catch_up(cursor, sql.rows(cursor, "SELECT pg_current_wal_flush_lsn()")[0][0])
@@ -209,8 +216,9 @@ class Move:
 
     def cut_over(self, baseline: schema.Baseline, unreplicated: contents.Unreplicated, commands: list[str],
                  commit: Callable[[], None]) -> list[str]:
-        """Closes the source, and calls `commit` once the copy has everything. If it raises before that, call reopen().
-        Returns the tables that differ all the same."""
+        """Closes the source to clients, and calls `commit` once the copy has everything. If this raises before `commit`, call reopen().
+
+        Returns the tables that still differ between source and copy."""
         with self.source.connect() as cursor, self.target.connect() as target, self.target.as_superuser.connect() as superuser:
             self.source.set_open(False)
             with within(CUTOVER_SECONDS, (cursor, target, superuser), "the cutover"):
@@ -226,7 +234,7 @@ class Move:
                 restrict(superuser, commands)
                 contents.begin_comparison(target)
             commit()
-            with contextlib.suppress(psycopg2.Error):  # nobody can connect to drop it later, and it harms nothing
+            with contextlib.suppress(psycopg2.Error):  # best effort: the source is closed, and a leftover publication is harmless
                 unsubscribe(self.name, self.target.name)
                 sql.run(cursor, "DROP PUBLICATION IF EXISTS {}", self.name)
             return contents.differences(cursor, target, {name: rows for name, rows in contents.everything(cursor).items()

@@ -1,4 +1,4 @@
-"""The subscription of a copy, for imports and for shards."""
+"""Manages the logical replication subscription that copies a database's rows to another server, for imports and for shard moves."""
 import dataclasses
 import json
 from typing import Any
@@ -8,8 +8,9 @@ from . import access, source, trial
 
 
 def subscribe(superuser: Any, name: str, conninfo: str, owner: str, options: str) -> None:
-    """Creates the subscription. From PostgreSQL 16 on, its workers switch to each table's owner. Before, they run as the subscription's
-    owner, which has to be a superuser only at the moment when it gets the subscription."""
+    """Creates the subscription so that its workers do not write as a superuser. From PostgreSQL 16 on, the workers switch to each table's
+    owner. In older versions they run as the subscription's owner, so an unprivileged role is made the owner. That role is a superuser just
+    for the ALTER SUBSCRIPTION, because PostgreSQL accepts only a superuser as the new owner."""
     superuser.execute("BEGIN")
     superuser.execute(f"CREATE SUBSCRIPTION {name} CONNECTION %s PUBLICATION {name} WITH (create_slot = false, {options})", (conninfo,))
     if superuser.connection.server_version < 160000:
@@ -19,7 +20,7 @@ def subscribe(superuser: Any, name: str, conninfo: str, owner: str, options: str
 
 
 def drop_subscription(superuser: Any, name: str) -> None:
-    """Drops the subscription without contacting the source, whose slot stays. Event triggers do not fire."""
+    """Drops the subscription without contacting the source server, so its replication slot stays there. Event triggers do not fire."""
     superuser.execute("SET session_replication_role = replica")
     for command in ("ALTER SUBSCRIPTION {} DISABLE", "ALTER SUBSCRIPTION {} SET (slot_name = NONE)", "DROP SUBSCRIPTION {}"):
         sql.run(superuser, command, name)
@@ -30,7 +31,7 @@ class Progress:
     tables: int
     copied: int
     lag_bytes: int
-    errors: int  # since the subscription was created
+    errors: int  # the number of errors since the subscription was created
     runs: bool
 
 

@@ -1,7 +1,7 @@
-"""Keeps in force what restricted the application at the origin: row-level security, and the privileges that it lacked.
+"""Carries the application's restrictions over when a database is moved: row-level security, and the privileges that it lacked.
 
-In a copy the application owns everything, and PostgreSQL neither binds an owner by policies nor withholds a privilege from it, unless
-told to. Replication writes as that owner, so a copy is unrestricted while it follows, and is restricted just before the commit."""
+In the target database (the "copy") the application owns everything, and by default an owner bypasses policies and has all privileges.
+Replication writes as that owner, so the restrictions are applied only just before clients switch to the copy."""
 import dataclasses
 import re
 from typing import Any
@@ -18,10 +18,11 @@ HAS_ROWS = "relkind IN ('r', 'p', 'v', 'm', 'f')"
 ROUTINES = ("pg_proc p JOIN pg_namespace n ON n.oid = pronamespace WHERE p.oid >= 16384 AND "
             f"nspname !~ '^(pg_|(scalableapp(_guard)?|{later_tables.SCHEMA})$)'")
 IS_OWN_ROUTINE = "NOT " + catalog.IN_EXTENSION.format("pg_proc", "p.oid")
-# Whether the policies of the table `c` bind the role `r`.
+# An SQL condition: whether the row-level security policies of the table `c` apply to the role `r`.
 BINDS = "(relrowsecurity AND NOT (r.rolsuper OR r.rolbypassrls) AND (relforcerowsecurity OR NOT pg_has_role(r.oid, relowner, 'USAGE')))"
-STAND_IN = "named by a policy"  # the comment of a role that exists only for that reason
-# Roles that the bundle creates when it needs them, with privileges that it would not add to an existing role.
+STAND_IN = "named by a policy"  # the SQL comment on a role that was created only because a policy names it
+# The roles that create_roles_of_policies() must not create. Other code creates them, and grants their privileges only at that moment. If
+# such a role already existed, it would never get its privileges.
 RESERVED_ROLES = re.compile(f"{logins.SECOND}|{logins.MIGRATION}|.*(_pooler|-mover|-replication)|(pg_|scalableapp-).*")
 
 
@@ -31,7 +32,7 @@ class Limited:
     quoted: str
     name: str
     is_sequence: bool
-    lacking: dict[str, list[str]]  # by privilege, with the quoted columns for which the role has it all the same
+    lacking: dict[str, list[str]]  # each missing privilege, with the quoted columns on which the role does have it
 
 
 def limited_relations(cursor: Any, role: str) -> dict[int, Limited]:
@@ -53,7 +54,7 @@ def limited_relations(cursor: Any, role: str) -> dict[int, Limited]:
 
 
 def withheld_routines(cursor: Any, role: str) -> dict[str, str]:
-    """The names of the application's routines that `role` may not call, by signature. A trigger fires without that privilege."""
+    """Returns {signature: name} of the application's routines that `role` may not call, except trigger functions, which fire regardless."""
     return dict(sql.rows(cursor, f"SELECT p.oid::regprocedure::text, proname FROM {ROUTINES} AND {IS_OWN_ROUTINE} AND "
                                  "prorettype <> 'trigger'::regtype AND NOT has_function_privilege(%s, p.oid, 'EXECUTE') ORDER BY 1", role))
 
@@ -63,21 +64,23 @@ def logins_of(cursor: Any) -> set[str]:
 
 
 def create_roles_of_policies(origin: Any, superuser: Any) -> None:
-    """Creates the roles that policies name, without a login or privileges. A policy cannot be restored without them."""
+    """Creates the roles that row-level security policies name, so that the policies can be restored. They get no login or privileges."""
     for role, in sql.rows(origin, "SELECT DISTINCT rolname FROM pg_roles r JOIN pg_policy ON r.oid = ANY(polroles)"):
         if not RESERVED_ROLES.fullmatch(role) and not sql.rows(superuser, "SELECT FROM pg_roles WHERE rolname = %s", role):
             sql.run(superuser, f"CREATE ROLE {{0}}; COMMENT ON ROLE {{0}} IS '{STAND_IN}'", role)
 
 
 def drop_unused_roles(superuser: Any) -> None:
-    """Drops unused stand-in roles, so that a later policy for the source's login fails instead of never applying to the application."""
+    """Drops the unused roles that create_roles_of_policies() made. Nobody can log in as such a role, so a new policy for it would silently
+    have no effect. Once the role is gone, CREATE POLICY fails instead."""
     for role, in sql.rows(superuser, "SELECT rolname FROM pg_roles r WHERE shobj_description(oid, 'pg_authid') = %s AND NOT EXISTS "
                                      "(SELECT FROM pg_shdepend WHERE refclassid = 'pg_authid'::regclass AND refobjid = r.oid)", STAND_IN):
         sql.run(superuser, "DROP ROLE {}", role)
 
 
 def of_policies(origin: Any, login: str, superuser: Any, owner: str) -> list[str]:
-    """Returns the commands that bind the owner by the policies of the login and its groups. Roles of the spec keep their policies."""
+    """Returns the commands that make the row-level security policies of `login` and its groups apply to `owner` in the target database.
+    `owner` replaces those roles in each policy. A role that can log in to the target database is kept beside `owner`."""
     commands = [f"ALTER TABLE ONLY {table} FORCE ROW LEVEL SECURITY" for table, in sql.rows(
         origin, f"SELECT c.oid::regclass::text FROM pg_roles r, {catalog.RELATIONS} AND rolname = %s AND (relforcerowsecurity OR {BINDS}) "
                 "ORDER BY c.oid", login)]
@@ -95,14 +98,16 @@ def of_policies(origin: Any, login: str, superuser: Any, owner: str) -> list[str
 
 
 def of_privileges(origin: Any, login: str, superuser: Any, owner: str) -> list[str]:
-    """Returns the commands that limit the owner to the login's privileges. The mover keeps all, so it can compare and move the data."""
+    """Returns the commands that limit `owner` in the target database to the privileges that `login` has in the source. The role that moves
+    and compares the data (`worker`) keeps all privileges."""
     worker, owner = (extensions.quote_ident(role, origin) for role in (access.worker_of(owner), owner))
     commands = []
     for one in limited_relations(origin, login).values():
         commands += [f"GRANT ALL ON {one.quoted} TO {worker}", f"REVOKE {', '.join(one.lacking)} ON {one.quoted} FROM {owner}"]
         commands += [f"GRANT {privilege} ({', '.join(columns)}) ON {one.quoted} TO {owner}"
                      for privilege, columns in one.lacking.items() if columns]
-    # What an extension withholds from everybody here is granted to nobody.
+    # `present` lists the target database's routines whose privileges may be changed. It omits an extension's routine that is already closed
+    # to PUBLIC, because the GRANT below would widen access to it.
     present = {name for name, in sql.rows(superuser, f"SELECT p.oid::regprocedure::text FROM {ROUTINES} AND "
                                                      f"({IS_OWN_ROUTINE} OR has_function_privilege('public', p.oid, 'EXECUTE'))")}
     for routine, is_callable in sql.rows(origin, f"SELECT p.oid::regprocedure::text, prorettype = 'trigger'::regtype OR "
@@ -118,7 +123,8 @@ def of_privileges(origin: Any, login: str, superuser: Any, owner: str) -> list[s
 
 
 def read(origin: Any, login: str, superuser: Any, owner: str, is_import: bool = False) -> list[str]:
-    """Returns the commands that restrict `owner` in the copy as `login` is restricted at the origin. superuser: a cursor in the copy."""
+    """Returns the commands that give the role `owner` in the copy the restrictions that the role `login` has in the source database.
+    `origin` is a cursor in the source, and `superuser` is a cursor in the copy."""
     commands = of_policies(origin, login, superuser, owner) + of_privileges(origin, login, superuser, owner)
     if later_tables.are_forced(origin) or is_import and later_tables.would_bind(origin, login):
         commands.append(later_tables.INSTALL)
@@ -126,7 +132,7 @@ def read(origin: Any, login: str, superuser: Any, owner: str, is_import: bool = 
 
 
 def impose(superuser: Any, commands: list[str]) -> None:
-    """Runs the commands in one transaction. It cancels autovacuum first, which would hold up each table's lock for a second."""
+    """Runs the commands in one transaction. It first cancels autovacuum, which would delay each lock on a table by a second."""
     if commands:
         superuser.execute("SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE datname = current_database() AND "
                           "backend_type = 'autovacuum worker'; " + "; ".join(commands))

@@ -1,5 +1,5 @@
-"""Copies a schema with pg_dump, and notices when the original or the copy has changed since. No DDL is replicated, so such a change
-would be lost without a sign. Everything goes to one owner, because the source's roles do not exist here."""
+"""Copies a database's schema with pg_dump, and detects later schema changes in the original or the copy, which logical replication would
+silently miss. All copied objects belong to the role that owns the target database, because the original's roles do not exist there."""
 import contextlib
 import dataclasses
 import hashlib
@@ -21,7 +21,7 @@ KIND = r"\d+; \d+ \d+ "
 OF_PUBLIC_SCHEMA = re.compile(KIND + r"(SCHEMA - public|COMMENT - SCHEMA public) ")
 SCHEMAS = re.compile(KIND + r"SCHEMA ")
 EXTENSIONS = re.compile(KIND + r'(?:EXTENSION -|COMMENT - EXTENSION) "?([^" ]+)')
-# pg_cron can only be created in the database `app`.
+# Matches pg_cron's entries, which copy() skips unless `with_pg_cron` is set. pg_cron can only be created in the database `app`.
 OF_PG_CRON = re.compile(KIND + r"((EXTENSION -|COMMENT - EXTENSION) pg_cron|(POLICY|ROW SECURITY) cron) ")
 OF_PROVIDER = re.compile(KIND + f"(EXTENSION -|COMMENT - EXTENSION) ({catalog.OF_PROVIDERS}) ")
 TRIGGER_SCHEMAS = f"({catalog.LATER_TABLES}|{catalog.SHARED_TABLES})"  # the schemas of the operator's own event triggers
@@ -39,11 +39,11 @@ CATALOGS = """
       -- VACUUM, ANALYZE, TRUNCATE and REFRESH change these.
       AND attname !~ '^(rel(filenode|pages|tuples|all.*|frozenxid|minmxid|toastrelid|has.*|ispopulated)|attmissingval|indcheckxmin)$'
     GROUP BY 1 ORDER BY 1"""
-# Temporary objects, TOAST tables, and the fence of a split.
+# The objects that fingerprint() ignores: temporary objects, TOAST tables, and the schema that blocks writes during a split into shards.
 TRANSIENT = """
     WITH spaces AS (SELECT oid FROM pg_namespace WHERE nspname ~ '^(pg_temp|pg_toast|scalableapp$)'),
          transient AS (TABLE spaces UNION ALL SELECT oid FROM pg_class WHERE relnamespace IN (TABLE spaces))"""
-# Detects a table that was recreated, or rewritten by ALTER COLUMN ... USING. Such a table has the same dump but other rows.
+# Hashes the columns' catalog rows, to detect a table that was recreated or rewritten (ALTER COLUMN ... USING). A dump shows neither.
 STORAGE = (f"SELECT sum(hashtext(concat(attrelid, ' ', attnum, ' ', xmin))) FROM pg_attribute WHERE attnum > 0 AND attrelid IN "
            f"(SELECT c.oid FROM {catalog.RELATIONS} AND relkind = 'r')")
 
@@ -93,7 +93,8 @@ def objects_of(database: source.Source) -> Objects:
 
 
 def extensions_of_owner(origin: Any, target: access.Database) -> set[str]:
-    """Returns the extensions that a non-superuser created and may also create here. A later migration may drop or update them."""
+    """Returns the extensions that a non-superuser created at the origin and may create in the target. copy() creates these as the target's
+    owner role, so that the application's migrations can still drop or update them."""
     with target.as_superuser.connect() as cursor:
         allowed = sql.rows(cursor, "SELECT name FROM pg_available_extension_versions JOIN pg_available_extensions e USING (name) "
                                    "WHERE version = default_version AND (trusted OR NOT superuser)")
@@ -102,7 +103,8 @@ def extensions_of_owner(origin: Any, target: access.Database) -> set[str]:
 
 
 def copy(origin: Any, address: source.Source, target: access.Database, with_pg_cron: bool = True) -> Objects:
-    """Copies the schema and returns its objects. `origin` is a cursor at `address`. Restrictions are imposed separately."""
+    """Copies the schema from the database at `address` to `target`, and returns the copied objects. `origin` is a cursor on the database at
+    `address`. Privileges are left to restrictions.py."""
     of_owner = extensions_of_owner(origin, target)
     with target.as_superuser.connect() as superuser:
         restrictions.create_roles_of_policies(origin, superuser)
@@ -115,7 +117,8 @@ def copy(origin: Any, address: source.Source, target: access.Database, with_pg_c
         entries = [line for line in run("pg_restore", "--list", dump).split("\n")
                    if re.match(KIND, line) and not OF_PUBLIC_SCHEMA.match(line) and not OF_PROVIDER.match(line) and
                    not OF_EVENT_TRIGGERS.match(line) and (with_pg_cron or not OF_PG_CRON.match(line))]
-        # An extension needs its schema. Its script runs before any object of the application exists that it could call by mistake.
+        # Restore schemas, then extensions, then the rest. An extension's script may run as a superuser, and in this order it cannot call
+        # any of the application's functions.
         entries.sort(key=lambda line: 0 if SCHEMAS.match(line) else 1 if EXTENSIONS.match(line) else 2)
         for privileged, lines in itertools.groupby(entries, needs_superuser):
             with open(dump + ".list", "w", encoding="utf-8") as file:
@@ -129,8 +132,9 @@ def copy(origin: Any, address: source.Source, target: access.Database, with_pg_c
 
 
 def keep_reviewed_functions(origin: Any, superuser: Any) -> None:
-    """Keeps reviewed functions (catalog.untrusted_functions) owned by a superuser in a copy between the operator's databases, so that each
-    shard needs no new review. The application's code may have replaced one while the schema was restored."""
+    """Makes `postgres` the owner of each copied function that a superuser owns in the original database. That ownership marks a function as
+    reviewed and safe (see catalog.untrusted_functions). A function whose definition differs in the copy is skipped, because the application
+    may have replaced it."""
     for name, definition in sql.rows(origin, "SELECT p.oid::regprocedure::text, pg_get_functiondef(p.oid) FROM pg_proc p JOIN pg_roles r "
                                              "ON r.oid = proowner WHERE p.oid >= 16384 AND rolsuper AND prokind = 'f' AND NOT prosecdef "
                                              "AND pronamespace::regnamespace::text !~ %s AND NOT " +
@@ -145,7 +149,7 @@ def storage(cursor: Any) -> str:
 
 
 def fingerprint(cursor: Any) -> str:
-    """Returns a hash of the catalog rows that DDL writes. It is fast enough for a pause, and shows when pg_dump has to run again."""
+    """Returns a hash of the catalog rows that DDL writes. Unlike pg_dump, it is fast enough to run while clients are paused for a move."""
     parts = []
     for name, columns in sql.rows(cursor, CATALOGS):
         owners = [column for column in columns if re.search("(relid|namespace|^ev_class|^objoid|^oid)$", column)]
@@ -167,18 +171,19 @@ def digest_of_copy(original: Objects, target: source.Source) -> str:
 
 @dataclasses.dataclass
 class Baseline:
-    """The schema digests at the time of the copy. Each side has its own, as some expressions print differently once restored."""
+    """Digests of the original's and the copy's schema at the time of copying. They can differ, as a restore reformats some expressions."""
     original: str
     copy: str
-    verified: str = ""  # the fingerprint at which the original's dump last matched
+    verified: str = ""  # the result of fingerprint() when the original's dump last matched its digest
 
     @classmethod
     def of(cls, stored: str, copied: Objects, target: source.Source) -> "Baseline":
-        """`stored` is the result of storage() from before the dump."""
+        """Returns a new copy's baseline. `stored` is the original's storage() from before copy() ran, and `copied` is copy()'s result."""
         return cls(digest(stored, copied), digest_of_copy(copied, target))
 
     def check(self, origin: Any, address: source.Source, target: source.Source | None = None) -> None:
-        """Raises Changed if a schema differs. With `target` it dumps both sides, otherwise the original if its catalog has changed."""
+        """Raises Changed if the schema of the original database (`origin`, `address`) or of the copy (`target`) differs from this baseline.
+        Without `target`, the copy is not checked, and the original is dumped only if its fingerprint() has changed."""
         seen = fingerprint(origin)
         if target is None and seen == self.verified:
             return

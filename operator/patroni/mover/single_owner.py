@@ -1,7 +1,8 @@
-"""Refuses what would behave differently in a copy, where one role is both the application's login and the owner of everything.
+"""Refuses to copy a database whose views, functions or policies would behave differently in the copy.
 
-Views, rules, SECURITY DEFINER functions and foreign keys act as their owner, so in the copy they share the application's restrictions
-(restrictions.py). PostgreSQL does not record what a function's body uses, so bodies are searched for names."""
+In the copy, the application's login role owns every object. Views, rules, SECURITY DEFINER functions and foreign keys act as their owner,
+so there they get only that login's privileges and row-level security policies (restrictions.py). PostgreSQL does not record what a
+function's body uses, so this module searches the bodies for names."""
 import dataclasses
 import re
 from collections.abc import Iterator
@@ -12,16 +13,20 @@ from psycopg2 import extensions
 from .. import sql
 from . import Unfit, catalog, restrictions, some
 
-WRITTEN = "written "  # a prefix that makes a table's name stand for its triggers and rules
-# Only a trigger can call a trigger function, which often has the name of a table or of a column.
+# Code._texts maps the name of a view or function to its SQL. A key with this prefix stands for a write to a table instead: the key "written
+# orders" maps to the SQL of the triggers and rules that a write to the table `orders` runs.
+WRITTEN = "written "
+# SQL for the name by which Code.reach finds a routine. A trigger function gets "trigger_<oid>", because its real name is often also that of
+# a table or a column.
 ROUTINE_NAME = "CASE prorettype WHEN 'trigger'::regtype THEN 'trigger_' || p.oid ELSE proname::text END"
 NAME = r'(?:"(?:[^"]|"")+"|\w+)'
 USES = re.compile(r"\b(insert\s+into|(?<!\bfor )update|delete\s+from|truncate(?:\s+table)?|from|join)"
                   rf"\s+(?:only\s+)?(?:{NAME}\.)?({NAME})")
 NAMES_OF_THE_USER = {"current_user", "session_user", "current_role", "pg_has_role"}
 COMMENT_LINE = re.compile(r"(?m)^[ \t]*--.*")
-SETTING_OF_THAT_NAME = re.compile(r"(?<=\w\.)(current_user|session_user|current_role)\b")  # such as app.current_user
-# The role is null for code that acts as its caller, and for code that the application cannot reach directly.
+SETTING_OF_THAT_NAME = re.compile(r"(?<=\w\.)(current_user|session_user|current_role)\b")  # matches custom settings like app.current_user
+# Selects the views, functions, rules and triggers, each with the role that it runs as. That role is null for code that runs as its caller,
+# and for code that the application cannot reach directly.
 CODE = f"""
     SELECT CASE relkind WHEN 'm' THEN 'materialized view' ELSE 'view' END, c.oid::regclass::text, relname::text, (
                SELECT string_agg(coalesce('from ' || quote_ident(used.relname), quote_ident(proname)), ' ') FROM pg_rewrite w
@@ -40,14 +45,16 @@ CODE = f"""
     FROM pg_rewrite w JOIN pg_class c ON c.oid = ev_class WHERE w.oid >= 16384 AND rulename <> '_RETURN'
     UNION ALL SELECT 'trigger', tgname, '{WRITTEN}' || relname, quote_ident({ROUTINE_NAME}), NULL
     FROM pg_trigger JOIN pg_class c ON c.oid = tgrelid JOIN pg_proc p ON p.oid = tgfoid WHERE NOT tgisinternal"""
-# The views, and the functions that the login can run. The last column says whether the application gets their result.
+# Selects the code whose results the application can see: all views, and the functions that its role can run. Trigger functions are selected
+# too, but with false in the last column, because the application does not see their results.
 ANSWERING_CODE = f"""
     SELECT 'view', c.oid::regclass::text, pg_get_viewdef(c.oid), true FROM {catalog.RELATIONS} AND relkind = 'v'
     UNION ALL SELECT 'function', p.oid::regprocedure::text, quote_ident({ROUTINE_NAME}), prorettype <> 'trigger'::regtype
     FROM {restrictions.ROUTINES} AND {restrictions.IS_OWN_ROUTINE} AND CASE prorettype WHEN 'trigger'::regtype
         THEN p.oid IN (SELECT tgfoid FROM pg_trigger) ELSE has_function_privilege(%s, p.oid, 'EXECUTE') END ORDER BY 1 DESC, 2"""
-# Finds signs of one role per tenant: the policies of one table and command, or the tables of one name, are for different roles of the
-# login.
+# Finds signs that the application uses SET ROLE with one role per tenant: a table has policies for different roles on one command (such as
+# SELECT), or tables of the same name (a.orders, b.orders) are granted to different roles. It considers only roles that the login is a
+# member of.
 TENANTS_ROLES = f"""
     WITH own AS (SELECT r.oid, r.rolname FROM pg_roles r, pg_roles l
                  WHERE l.rolname = %s AND r.oid <> l.oid AND NOT l.rolsuper AND pg_has_role(l.oid, r.oid, %s)),
@@ -72,15 +79,16 @@ def plain(name: str) -> str:
 
 
 def with_current_user(printed: str) -> str:
-    """Replaces the keyword USER in SQL that PostgreSQL has printed, but not in its strings and quoted names."""
+    """Replaces the keyword USER by current_user in SQL that PostgreSQL has printed, except in strings and quoted names."""
     return re.sub(r"""'[^']*'|"[^"]*"|\bUSER\b""", lambda found: "current_user" if found[0] == "USER" else found[0], printed)
 
 
 @dataclasses.dataclass
 class Reach:
-    """What some code uses, directly or through other code. Names are in lower case, and without their schema."""
+    """The names and privileges that a piece of SQL uses, also through views, functions and triggers. Names are lower case and
+    unqualified."""
     names: set[str] = dataclasses.field(default_factory=set)
-    privileges: set[tuple[str, str]] = dataclasses.field(default_factory=set)  # with the table's name
+    privileges: set[tuple[str, str]] = dataclasses.field(default_factory=set)  # pairs of a privilege and a table name
 
     def may_use(self, table: str) -> bool:
         """Whether the code may use the table. Dynamic SQL can use any table."""
@@ -100,7 +108,7 @@ class Code:
         while unread:
             text = SETTING_OF_THAT_NAME.sub("", COMMENT_LINE.sub("", unread.pop().lower()))
             uses = {("SELECT" if verb in ("from", "join") else verb.split()[0].upper(), plain(name)) for verb, name in USES.findall(text)}
-            # The second pattern finds the words between two quotation marks that do not belong together.
+            # `\w+` adds every plain word too, because NAME can mistake the text between two unrelated quotation marks for one quoted name.
             names = {*map(plain, re.findall(NAME, text)), *re.findall(r"\w+", text),
                      *(WRITTEN + name for privilege, name in uses if privilege != "SELECT")}
             unread += [one for name in names - found.names for one in self._texts.get(name, ())]
@@ -110,7 +118,7 @@ class Code:
 
 
 def bound_tables(cursor: Any, role: str, only: str = "true") -> dict[tuple[str, str], list[int]]:
-    """The policies that apply to `role`, by the quoted and the plain name of each table whose policies bind it."""
+    """Maps each table whose row-level security restricts `role`, as (quoted name, plain name), to the OIDs of the role's policies."""
     return {(quoted, name): policies for quoted, name, policies in sql.rows(cursor, f"""
         SELECT c.oid::regclass::text, relname, ARRAY(
             SELECT p.oid::int8 FROM pg_policy p WHERE polrelid = c.oid AND EXISTS (
@@ -120,7 +128,7 @@ def bound_tables(cursor: Any, role: str, only: str = "true") -> dict[tuple[str, 
 
 
 def reach_of_policies(cursor: Any, login: str, only: str = "true") -> Iterator[tuple[str, Reach]]:
-    """Yields each policy that applies to `login`, as its name with its table, and what the policy uses."""
+    """Yields a label such as "own_rows of orders" and the Reach of each row-level security policy that applies to `login`."""
     if policies := [oid for oids in bound_tables(cursor, login, only).values() for oid in oids]:
         code = Code(cursor, login)
         for label, text in sql.rows(cursor, "SELECT polname || ' of ' || polrelid::regclass, concat(pg_get_expr(polqual, polrelid), ' ', "
@@ -130,7 +138,8 @@ def reach_of_policies(cursor: Any, login: str, only: str = "true") -> Iterator[t
 
 
 def check_materialized_views(cursor: Any, login: str, only: str = "true") -> None:
-    """Refuses a materialized view that reads a table with policies, because a copy refreshes it while no policy applies."""
+    """Refuses a materialized view that reads a table with row-level security. In the copied database, the view is refreshed before the
+    policies are enforced, so it could get rows that they hide."""
     if bound := bound_tables(cursor, login, only):
         code = Code(cursor, login)
         for label, reach in ((label, code.reach(text)) for kind, label, _, text, _ in code.objects if kind == "materialized view"):
@@ -140,7 +149,7 @@ def check_materialized_views(cursor: Any, login: str, only: str = "true") -> Non
 
 
 def check_login(cursor: Any, login: str, declared: set[str]) -> None:
-    """Refuses a login that is exempt from policies in a way that the copy cannot keep, or that is probably not the application's."""
+    """Refuses a login that bypasses forced row-level security, relies on SET ROLE, or is probably not the one that the application uses."""
     exempt = f"FROM pg_roles r, {catalog.RELATIONS} AND rolname = %s AND relrowsecurity AND NOT {restrictions.BINDS}"
     if found := [name for name, in sql.rows(cursor, f"SELECT c.oid::regclass::text {exempt} AND relforcerowsecurity ORDER BY 1", login)]:
         raise Unfit(f"{login} bypasses the forced row-level security of {some(found)}, and the application will not: name a login "
@@ -167,7 +176,8 @@ def check_login(cursor: Any, login: str, declared: set[str]) -> None:
 
 
 def check_names_of_the_user(cursor: Any, login: str, owner: str, code: Code) -> None:
-    """Refuses code that depends on the user's name. Code that writes may use the name, because it usually only records the writer."""
+    """Refuses SQL code that depends on current_user or the like, because the application's role `login` is named `owner` in the copied
+    database. Functions that write may use current_user, because they usually only record who wrote a row."""
     used = [(f"policy {label}", reach.names) for label, reach in reach_of_policies(cursor, login)]
     for kind, label, text, answers in sql.rows(cursor, ANSWERING_CODE, login):
         reach = code.reach(with_current_user(text))
@@ -190,7 +200,8 @@ def check_definers(cursor: Any, login: str, code: Code) -> None:
 
 
 def needs_of_foreign_keys(cursor: Any, login: str, limited: dict[int, restrictions.Limited]) -> Iterator[tuple[str, str]]:
-    """Yields each constraint with a privilege that its checks and actions need. They lock rows, which needs UPDATE of any column."""
+    """Yields (foreign key, privilege) for each privilege that a foreign key needs but `login` lacks. To check a key, PostgreSQL locks the
+    referenced row, and that lock needs the UPDATE privilege on at least one column."""
     def has(oid: int, privilege: str, columns: list[str] | None = None) -> bool:
         """Whether the login has the privilege on `columns`, or on any column if none are given."""
         allowed = limited[oid].lacking.get(privilege) if oid in limited else None
@@ -199,7 +210,7 @@ def needs_of_foreign_keys(cursor: Any, login: str, limited: dict[int, restrictio
     own_tables = {oid for oid, in sql.rows(cursor, "SELECT oid FROM pg_class WHERE relowner = quote_ident(%s)::regrole", login)}
     for name, child, parent, on_delete, on_update, own, other in sql.rows(cursor, FOREIGN_KEYS):
         deletes, updates = has(parent, "DELETE"), any(has(parent, "UPDATE", [column]) for column in other)
-        needs: list[tuple[int, str, list[str], bool]] = []  # with the columns, and whether any other column will do
+        needs: list[tuple[int, str, list[str], bool]] = []  # table OID, privilege, columns, and whether any column will do
         if deletes or updates or has(child, "INSERT") or has(child, "UPDATE"):
             needs += [(parent, "SELECT", other, False), (parent, "UPDATE", other[:1], True)]
         for action in [on_delete.replace("c", "delete")] * deletes + [on_update] * updates:
@@ -211,7 +222,7 @@ def needs_of_foreign_keys(cursor: Any, login: str, limited: dict[int, restrictio
 
 
 def needs_of_sequences(reach: Reach, limited: dict[int, restrictions.Limited], defaults: list[tuple[int, str]]) -> Iterator[str]:
-    """Yields the sequence privileges that a function needs and the login lacks. `defaults` pairs sequences with the tables using them."""
+    """Yields the sequence privileges that a function needs and the application lacks. `defaults` pairs sequences with their tables."""
     filled = {oid for oid, table in defaults if ("INSERT", table.lower()) in reach.privileges}
     for oid, one in limited.items():
         is_named = one.is_sequence and one.name.lower() in reach.names
@@ -222,7 +233,8 @@ def needs_of_sequences(reach: Reach, limited: dict[int, restrictions.Limited], d
 
 
 def needs_of_definers(cursor: Any, login: str, code: Code, limited: dict[int, restrictions.Limited]) -> Iterator[tuple[str, str]]:
-    """Yields each object that acts as its owner with a privilege that it uses. Code that this search misses fails with an error."""
+    """Yields (object, privilege) for each privilege that `login` lacks and that a view, rule or SECURITY DEFINER function needs. Searching
+    their SQL text may miss a privilege. That is tolerable, because the application then gets an error and not wrong rows."""
     withheld = restrictions.withheld_routines(cursor, login)
     defaults = sql.rows(cursor, f"SELECT seqrelid, relname FROM ({catalog.SEQUENCE_COLUMNS}) AS uses JOIN pg_attribute USING (attrelid, "
                                 "attnum) JOIN pg_class c ON c.oid = attrelid WHERE attidentity = ''")
@@ -238,7 +250,8 @@ def needs_of_definers(cursor: Any, login: str, code: Code, limited: dict[int, re
 
 
 def check(cursor: Any, login: str, owner: str, declared: set[str]) -> None:
-    """Runs all checks for an import. `declared` has the roles that can log in at the target."""
+    """Runs all checks for an import. `login` is the application's role at the source, and `owner` is its role in the copy. `declared` has
+    the roles that can log in to the copy."""
     check_login(cursor, login, declared - {owner})
     check_materialized_views(cursor, login)
     code, limited = Code(cursor, login), restrictions.limited_relations(cursor, login)

@@ -1,4 +1,4 @@
-"""The server that a database leaves: its connections, its publication and slot, and the fence."""
+"""Manages the source server of a database that moves by logical replication: connections, publication, slot, and locking clients out."""
 import contextlib
 import time
 from collections.abc import Iterator
@@ -17,7 +17,7 @@ SESSIONS_END_SECONDS = 5
 SLOT_SECONDS = 60
 FENCE_SECONDS = 30
 UNPUBLISH_SECONDS = 5
-# Most of these settings make rows print alike on every server. Without row_security, a query fails if a policy could hide a row.
+# Most of these settings make rows print alike on every server. row_security = off makes a query fail if a policy could hide a row.
 SESSION = ("SET search_path = pg_catalog; SET statement_timeout = 0; SET lock_timeout = '10s'; SET synchronous_commit = local; "
            "SET idle_in_transaction_session_timeout = 0; SET timezone = UTC; SET datestyle = ISO; SET intervalstyle = postgres; "
            "SET extra_float_digits = 3; SET bytea_output = hex; SET jit = off; SET row_security = off")
@@ -32,7 +32,7 @@ def text_of(error: Problem | psycopg2.Error) -> str:
 
 
 def parse(uri: str) -> dict[str, str]:
-    """Parses a URI without leaking its password: libpq's errors quote the URI, and a bad character moves a part into another field."""
+    """Parses a connection URI. The error quotes neither the URI nor libpq's message, because either could reveal the password."""
     try:
         values = dict(extensions.parse_dsn(uri))
     except (psycopg2.Error, ValueError):
@@ -45,7 +45,7 @@ def parse(uri: str) -> dict[str, str]:
 
 class Source:
     def __init__(self, name: str, address: dict[str, str], called: str = "the source") -> None:
-        """The password goes into a file, so that it reaches no catalog, backup, log or argument."""
+        """Writes the password to a passfile, so that it appears in no system catalog, backup, log or command line."""
         password = address.get("password", "").replace("\\", "\\\\").replace(":", "\\:")
         paths.write_private(name + ".pgpass", f"*:*:*:*:{password}\n")
         self.database, self._called = address["dbname"], called
@@ -69,13 +69,13 @@ class Source:
             yield cursor
 
     def connect_beside(self) -> contextlib.AbstractContextManager[Any]:
-        """Connects to another database of the server, because a database can only be closed and opened from another one."""
+        """Connects to another database of the same server, because PostgreSQL cannot forbid connections to the current database."""
         return self.connect("template1" if self.database == "postgres" else "postgres")
 
     def set_open(self, is_open: bool) -> str:
-        """Allows or forbids connections, even those of superusers. Returns a WAL position that is after every earlier commit."""
+        """Allows or forbids connections, even for superusers. Returns the end of the WAL, which covers all commits so far."""
         with self.connect_beside() as cursor, within(FENCE_SECONDS, (cursor,), f"ALTER DATABASE on {self._called}"):
-            cursor.execute("BEGIN")  # a server that gets to the statement after the deadline must not commit it
+            cursor.execute("BEGIN")  # an explicit transaction, so that a statement that runs after the timeout is never committed
             sql.run(cursor, "ALTER DATABASE {} ALLOW_CONNECTIONS " + str(is_open), self.database)
             cursor.execute("COMMIT")
             return str(sql.rows(cursor, "SELECT pg_current_wal_flush_lsn()")[0][0])
@@ -88,7 +88,8 @@ def sessions(cursor: Any, spared: int = 0) -> list[tuple[int, str]]:
 
 
 def end_sessions(cursor: Any, spared: int = 0) -> None:
-    """Ends the sessions. One that was let in just before the fence appears a moment later, so the list has to be empty twice."""
+    """Ends the database's sessions. Two checks in a row must find none, because a session that connected just before connections were
+    forbidden appears in pg_stat_activity with a delay."""
     deadline, empty = time.monotonic() + SESSIONS_END_SECONDS, 0
     while empty < 2:
         found = sessions(cursor, spared)
@@ -108,13 +109,13 @@ def end_sessions(cursor: Any, spared: int = 0) -> None:
 
 
 def publish(cursor: Any, name: str, filters: dict[str, str]) -> None:
-    """Creates the publication. `filters` has the row condition for each quoted table. A publication makes PostgreSQL refuse updates of a
-    table whose replica identity does not suit it, so that is tried before the commit."""
+    """Creates the publication. `filters` maps each quoted table name to its row condition. Publishing a table without a suitable replica
+    identity would make the application's updates fail, so each table is tested with EXPLAIN DELETE before the commit."""
     listed = ", ".join("ONLY " + table + ("" if rows == "true" else f" WHERE ({rows})") for table, rows in filters.items())
     cursor.execute(f"BEGIN; CREATE PUBLICATION {name}" + (" FOR TABLE " + listed if filters else ""))
     try:
         for table in filters:
-            # An owner may have revoked its own privilege.
+            # The EXPLAIN below needs the DELETE privilege, which an owner may have revoked from itself, so it is granted temporarily.
             may_delete = sql.rows(cursor, "SELECT has_table_privilege(%s, 'DELETE')", table)[0][0]
             cursor.execute("SAVEPOINT probe; " + ("" if may_delete else f"GRANT DELETE ON {table} TO current_user; ") +
                            f"EXPLAIN DELETE FROM ONLY {table} WHERE false; ROLLBACK TO probe; RELEASE probe")
@@ -126,14 +127,14 @@ def publish(cursor: Any, name: str, filters: dict[str, str]) -> None:
 
 
 def unpublish(cursor: Any, name: str) -> None:
-    """Drops a publication of tables that are in use. PostgreSQL fails an UPDATE or DELETE with "cache lookup failed for publication" if
-    it has found the publication through its table just before. So the tables leave it first, and their writers get time to finish."""
+    """Drops a publication while the application writes to its tables. A plain DROP could make a concurrent UPDATE or DELETE fail with
+    "cache lookup failed for publication". So the tables are first removed from the publication, and their writers get time to finish."""
     tables = sql.rows(cursor, "SELECT prrelid::regclass::text FROM pg_publication_rel JOIN pg_publication p ON p.oid = prpubid "
                               "WHERE pubname = %s", name)
     locked = [table for table, in tables if not take_out(cursor, name, table, "10ms")]
     deadline = time.monotonic() + UNPUBLISH_SECONDS
     while locked and time.monotonic() < deadline:
-        take_out(cursor, name, locked.pop(), "2s")  # an autovacuum gives way within this time
+        take_out(cursor, name, locked.pop(), "2s")  # 2 s is long enough for PostgreSQL to cancel an autovacuum that holds the lock
     waiting, deadline = writers(cursor) if tables else set(), time.monotonic() + UNPUBLISH_SECONDS
     while waiting and time.monotonic() < deadline:
         time.sleep(0.05)
@@ -142,10 +143,10 @@ def unpublish(cursor: Any, name: str) -> None:
 
 
 def take_out(cursor: Any, name: str, table: str, lock_timeout: str) -> bool:
-    """Removes a table from the publication. Returns False if it is locked. DROP PUBLICATION removes whatever stays."""
+    """Removes a table from the publication, or returns False if the table is locked. DROP PUBLICATION later removes any that remain."""
     try:
         cursor.execute(f"SET LOCAL lock_timeout = '{lock_timeout}'; ALTER PUBLICATION {name} DROP TABLE ONLY {table}")
-    except (errors.LockNotAvailable, errors.DeadlockDetected):  # CREATE INDEX CONCURRENTLY waits for this statement's snapshot
+    except (errors.LockNotAvailable, errors.DeadlockDetected):  # a deadlock is possible with CREATE INDEX CONCURRENTLY
         return False
     except psycopg2.ProgrammingError:  # the table was renamed or dropped, or the login may not use its schema
         pass
@@ -159,7 +160,7 @@ def writers(cursor: Any) -> set[str]:
 
 
 def create_slot(cursor: Any, name: str) -> None:
-    """Creates the replication slot, which waits for the open transactions."""
+    """Creates the replication slot. PostgreSQL first waits for all open transactions to end."""
     cursor.execute(f"SET lock_timeout = 0; SET statement_timeout = '{SLOT_SECONDS}s'")
     try:
         sql.rows(cursor, "SELECT pg_create_logical_replication_slot(%s, 'pgoutput')", name)
@@ -173,7 +174,8 @@ def system_identifier(cursor: Any) -> str:
 
 
 def drop_slots(cursor: Any, name: str, database: str, subscriber: str) -> None:
-    """Drops the slot and those of the initial copy, whose names end with `subscriber`, the subscriber's system identifier."""
+    """Drops the slot `name`, and the slots that PostgreSQL created for the initial table copies. The names of those extra slots end with
+    `subscriber`, the subscriber's system identifier."""
     for _ in range(50):
         slots = sql.rows(cursor, "SELECT slot_name FROM pg_replication_slots WHERE slot_name = %s OR (database = %s AND slot_name ~ %s)",
                          name, database, f"^pg_[0-9]+_sync_[0-9]+_{subscriber}$")

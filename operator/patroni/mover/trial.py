@@ -1,5 +1,5 @@
-"""Tries a copy in a throw-away database: the whole schema and the first rows of each table. What PostgreSQL refuses here would stop
-the real copy after hours, or after a step that cannot be undone."""
+"""Rehearses the copying of a database in a throw-away database, with the whole schema and the first rows of each table. This finds errors
+that would otherwise stop the real copy after hours, or after a step that cannot be undone."""
 import contextlib
 import dataclasses
 from collections.abc import Iterator
@@ -11,9 +11,9 @@ from .. import server_log, sql
 from . import Problem, Unfit, access, catalog, contents
 
 DATABASE = "scalableapp-trial"
-LOCK = 0x545249414C  # "TRIAL"
+LOCK = 0x545249414C  # the ID of an advisory lock; it spells "TRIAL" in ASCII
 MOST_ROWS, MOST_BYTES = 200, 4 << 20  # the limits for each table
-# Two C libraries can have a locale of the same name and sort by other rules: musl sorts every locale by bytes.
+# A query that reveals the sort order. C libraries can sort the same locale differently: musl sorts every locale by bytes.
 TEXT_ORDER = "SELECT array_agg(word ORDER BY word) FROM unnest(ARRAY['a', 'B', 'b', 'a b', 'ab', 'a-c', 'A1', '_z', '9', '10']) AS word"
 
 
@@ -51,7 +51,7 @@ def refusal(subject: str, error: psycopg2.Error) -> Unfit:
 
 
 def act_as_subscriber(target: Any) -> None:
-    """Makes the database behave as for a subscriber: no foreign keys, only some triggers, no search_path. The setting needs a superuser."""
+    """Imitates a logical replication subscriber: no foreign keys, only replica triggers, and no search_path. Needs a superuser."""
     for command, in sql.rows(target, """
             SELECT format('ALTER TABLE %s DROP CONSTRAINT %I', conrelid::regclass, conname) FROM pg_constraint
             WHERE contype = 'f' AND conparentid = 0 AND conrelid IN (SELECT c.oid FROM """ + catalog.RELATIONS + """)
@@ -66,7 +66,7 @@ def copy_samples(origin: Any, target: Any, tables: list[str]) -> None:
     act_as_subscriber(target)
     for table in tables:
         if columns := catalog.columns(origin, table):
-            # A row counts from where it begins, so the first one is always taken.
+            # The byte limit counts only the preceding rows, so the first row is always copied, however large it is.
             sample = (f"SELECT {columns} FROM (SELECT *, sum(octet_length(ROW({columns})::text)) OVER (ROWS BETWEEN UNBOUNDED PRECEDING "
                       f"AND 1 PRECEDING) AS scalableapp_bytes FROM ONLY {table} LIMIT {MOST_ROWS}) AS first "
                       f"WHERE coalesce(scalableapp_bytes, 0) < {MOST_BYTES}")
@@ -79,7 +79,7 @@ def copy_samples(origin: Any, target: Any, tables: list[str]) -> None:
 
 
 def copy_unreplicated(origin: Any, target: Any, whole: bool) -> None:
-    """Tries the views and extension tables. A view may fail for the rows that the sample lacks, so only a missing object is an error."""
+    """Tries to copy materialized views and extension tables. Data errors are ignored, because the sample lacks most rows."""
     try:
         contents.Unreplicated(whole).update(origin, target, contents.versions(origin))
     except psycopg2.ProgrammingError as error:

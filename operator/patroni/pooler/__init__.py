@@ -1,1 +1,1 @@
-"""PgBouncer, paused around planned changes of the database: docs/pooler.md has the design."""
+"""Runs PgBouncer, and pauses its clients during planned database changes such as a switchover. See docs/pooler.md for the design."""

@@ -1,4 +1,4 @@
-"""Keeps PgBouncer's configuration in line with the shards' routes, the peers, the logins and the certificate."""
+"""Updates PgBouncer's configuration when the shards' locations, the other pooler pods, the logins or the certificate change."""
 import dataclasses
 import threading
 
@@ -21,7 +21,7 @@ class Configuration:
 
     def apply(self, databases: list[pgbouncer.Database] | None = None, has_new_certificate: bool = False,
               others: list[str] | None = None) -> None:
-        """Writes the configuration, except for pinned routes, and reloads PgBouncer. Raises OSError if the reload fails."""
+        """Writes the configuration and reloads PgBouncer. A database held by `pin` keeps its server. Raises OSError if the reload fails."""
         with self._lock:
             self._databases = self._databases if databases is None else databases
             self._others = self._others if others is None else others
@@ -38,12 +38,13 @@ class Configuration:
         self.apply(databases)
 
     def pin(self, name: str) -> None:
-        """Keeps the route of a paused database: see `pool_commands.reload_and_resume`."""
+        """Keeps a database pointed at its current server while PgBouncer pauses it for a shard move. If the server changed during the
+        pause, clients would start logins that the pause aborts."""
         with self._lock:
             self._pinned = {one.name: one for one in self._databases if one.name == name} | self._pinned
 
     def unpin(self, name: str) -> None:
-        """Writes the current route, and leaves RELOAD to the caller. The next `apply` repeats it, in case that fails."""
+        """Undoes `pin` and writes the configuration. The caller must reload PgBouncer. In case that fails, the next `apply` reloads too."""
         with self._lock:
             self._pinned.pop(name, None)
             self._write()

@@ -1,7 +1,7 @@
-"""Makes clients follow a new default of a parameter that PgBouncer tracks, such as the write stop's `default_transaction_read_only`.
+"""Disconnects PgBouncer's clients when the default of a parameter that PgBouncer tracks changes, such as `default_transaction_read_only`.
 
-PgBouncer gives each client the values of the pool's first login, and sets them on each server connection that the client gets. RECONNECT
-renews them only for later clients, so the earlier ones are disconnected."""
+PgBouncer remembers the values from a pool's first login to PostgreSQL. Each client starts with these values, and PgBouncer sets them on
+every server connection that the client uses. PgBouncer's RECONNECT command renews the values only for clients that connect later."""
 import contextlib
 import logging
 import time
@@ -13,7 +13,8 @@ import psycopg2
 from . import jdbc, pgbouncer, reset
 
 READ_ONLY = "default_transaction_read_only"
-NAMES = ", ".join(f"'{name}'" for name in reset.TRACKED if name not in ("application_name", "client_encoding"))  # drivers send those
+# The parameters that PgBouncer tracks, as an SQL list, without the two that drivers send themselves.
+NAMES = ", ".join(f"'{name}'" for name in reset.TRACKED if name not in ("application_name", "client_encoding"))
 DEFAULTS = f"SELECT json_object_agg(name, reset_val) FROM pg_settings WHERE name IN ({NAMES})"
 LOGIN_SECONDS = 2
 
@@ -26,8 +27,8 @@ def clients() -> list[dict[str, Any]]:
 
 
 def read_only_at_login(database: str) -> str | None:
-    """Returns the read-only default that the pool gives a new client, or None. This needs no server connection, except that psycopg2 would
-    use one to replace another DateStyle."""
+    """Returns the `default_transaction_read_only` that the pool gives a new client, or None if the login fails. The login includes
+    DateStyle, because psycopg2 would otherwise run SET DateStyle, for which PgBouncer needs a connection to PostgreSQL."""
     with (contextlib.suppress(psycopg2.Error, TimeoutError),
           pgbouncer.connected(LOGIN_SECONDS, options="-cDateStyle=ISO", **pgbouncer.as_client(database)) as cursor):
         return str(cursor.connection.get_parameter_status(READ_ONLY))
@@ -39,7 +40,7 @@ class Defaults:
         """`ask` takes a database and a query, and returns the first row or None."""
         self._ask = ask
         self._keeps_sessions = keeps_sessions
-        self._known: dict[str, dict[str, str]] = {}  # by database
+        self._known: dict[str, dict[str, str]] = {}  # the last seen parameter defaults, by database
         self._following: set[int] = set()
         self._outdated: set[int] = set()
 
@@ -48,33 +49,35 @@ class Defaults:
         return {one["id"] for one in clients() if one["link"]} if self._keeps_sessions else set()
 
     def note_unchanged(self, sessions: set[int]) -> None:
-        """Notes the sessions that began while the pool's values were current. They follow the server's defaults as direct clients do."""
+        """Exempts `sessions`, a result of sessions(), from being disconnected. Call it only while the pool's defaults are current. Clients
+        that hold a server connection at that time see later changes just as direct clients of PostgreSQL do."""
         self._following = sessions
 
     def note_first(self, database: str) -> bool:
-        """Records the pool's defaults, and returns whether they are known. Call it before the first RECONNECT, because a stop of writes
-        may have begun or ended since the pool's first login."""
+        """Records the pool's defaults at the first call, and returns whether they are known. READ_ONLY comes from PgBouncer, because
+        PostgreSQL's value may have changed since the pool's first login. Call this before the first RECONNECT, which renews PgBouncer's
+        value."""
         if database not in self._known and (found := self._ask(database, DEFAULTS)) and (given := read_only_at_login(database)):
             self._known[database] = {**found[0], READ_ONLY: given}
         return database in self._known
 
     def compare(self, database: str) -> bool:
-        """Marks the clients as outdated if a default has changed, and returns whether the server answered. Call it after RECONNECT,
-        because only a new connection has the settings of its role and database."""
+        """Marks the pool's clients as outdated if a default has changed, and returns whether PostgreSQL answered. Call it after RECONNECT,
+        because only a new connection shows the changes made by ALTER ROLE or ALTER DATABASE."""
         if not (found := self._ask(database, DEFAULTS)):
             return False
         changed = {name for name, value in found[0].items() if self._known[database].get(name, value) != value}
         self._known[database] = found[0]
-        # The servers of a read-only pool can differ in READ_ONLY, which does not matter because no client writes there.
+        # Ignore READ_ONLY in a read-only pool: its value can differ from server to server, and no client writes there anyway.
         if changed - ({READ_ONLY} if database.endswith(pgbouncer.READ_SUFFIX) else set()):
             logger.warning("disconnecting the clients of %s, because the default of %s has changed", database, ", ".join(sorted(changed)))
             self._outdated |= {one["id"] for one in clients() if one["database"] == database} - self._following
         return True
 
     def disconnect_outdated(self) -> None:
-        """Disconnects the marked clients. In `Transaction` mode, it does so only between two transactions."""
+        """Disconnects the clients that have outdated defaults. In `Transaction` mode, it does so only between two transactions."""
         for _ in range(jdbc.ATTEMPTS):
-            if not self._outdated or not (everybody := pgbouncer.show("CLIENTS")):  # a working console always lists itself
+            if not self._outdated or not (everybody := pgbouncer.show("CLIENTS")):  # an empty list means that SHOW failed
                 return
             self._outdated &= {one["id"] for one in everybody}
             for one in everybody:

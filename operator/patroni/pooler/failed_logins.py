@@ -1,9 +1,10 @@
 """Makes PgBouncer forget a failed server login once the database works again.
 
-PgBouncer remembers the error until another login succeeds, and tries none while no client waits. If the pool has no server connection,
-the next query gets that error, however old it is ("server login has been failing, cached error").
+PgBouncer caches a login error until another login succeeds, but it logs in only while a client waits. In a pool without server connections,
+the next query therefore gets the old error ("server login has been failing, cached error").
 
-No SHOW command has that state, so each pool is checked when it has lost its last server connection, or was used and has none."""
+No SHOW command reveals a cached error. So this module tests a login when a pool loses its last server connection, and again whenever a
+client has used a pool that has none."""
 import collections
 import concurrent.futures
 import contextlib
@@ -17,7 +18,7 @@ from .. import login_check
 from . import failover, pgbouncer, pool_commands
 from .holds import Holds
 
-POLL_SECONDS = 0.25  # longer than server_login_retry, during which PgBouncer starts no other login
+POLL_SECONDS = 0.25  # must exceed PgBouncer's server_login_retry, the pause after a failed login in which it tries no other
 LOGIN_SECONDS = 2
 CONNECTED = ("sv_active", "sv_idle", "sv_used", "sv_tested")
 CLOSED = ("DatabaseMissing", "LoginFailed")
@@ -32,7 +33,7 @@ def pools() -> dict[str, Row]:
 
 
 def uses() -> dict[str, int]:
-    """Returns a count for each database that grows with each client that could have caused a server login."""
+    """Returns each database's count of queries and client logins. If it has grown, PgBouncer may have tried a server login."""
     return {row["database"]: row["total_query_count"] + row.get("total_client_login_count", 0) for row in pgbouncer.show("STATS")}
 
 
@@ -41,7 +42,8 @@ def is_logging_in(pool: Row) -> bool:
 
 
 def problem_of(database: Row) -> str | None:
-    """Tests a login directly at the server. A failure through the pool would make PgBouncer reject its waiting clients."""
+    """Tests a login to PostgreSQL, and returns the problem or None. It bypasses PgBouncer, because PgBouncer would reject its waiting
+    clients if the login failed."""
     try:
         with pgbouncer.connected(LOGIN_SECONDS, **pgbouncer.as_pool(database)):
             return None
@@ -52,7 +54,8 @@ def problem_of(database: Row) -> str | None:
 class FailedLogins:
     def __init__(self, holds: Holds) -> None:
         self._holds = holds
-        self._uses_when_good: dict[str, int] = {}  # by database, as are the next two
+        # Each database's total of queries and client logins (see `uses`) at its last successful server login.
+        self._uses_when_good: dict[str, int] = {}
         self._checked_at: dict[str, float] = {}
         self._problems: dict[str, str] = {}
 
@@ -61,8 +64,8 @@ class FailedLogins:
         return name in self._problems
 
     def _renew(self, name: str) -> None:
-        """Clears the cached error with a query, which makes PgBouncer log in again. A query that succeeds leaves its transaction open, so
-        PgBouncer closes the server connection, and an unused pool holds no slot."""
+        """Clears PgBouncer's cached login error. It sends BEGIN through the pool, which forces a new server login. It then disconnects in
+        mid-transaction, which makes PgBouncer close that server connection again. An unused pool thus keeps no connection open."""
         with contextlib.suppress(psycopg2.Error, TimeoutError), self._holds.postponed(name) as is_open:
             if not is_open:
                 return
@@ -72,13 +75,13 @@ class FailedLogins:
                     self._uses_when_good[name] = count
 
     def _check(self, databases: list[Row]) -> None:
-        """Checks the databases of one host in turns. A round ends at the first failure, so many shards cause no flood of logins."""
+        """Tests logins to one host's databases, least recently tested first. It stops at the first failure, to avoid a flood of logins."""
         for database in sorted(databases, key=lambda one: self._checked_at.get(one["name"], 0)):
             name = database["name"]
             self._checked_at[name] = time.monotonic()
             if problem := problem_of(database):
                 if problem in CLOSED and problem != self._problems.get(name):
-                    # From now on each new client waits for a login of its own, and gets the current result.
+                    # After RECONNECT, each new client waits for a fresh server login instead of getting the cached error.
                     pool_commands.reconnect_between_logins(name, failover.ANSWER_SECONDS)
                 self._problems[name] = problem
                 return

@@ -1,5 +1,5 @@
-"""Closes the server connections to a former primary as soon as the write Service leads to another one. Nothing closes them when
-that primary's node is lost, and their clients would wait for the TCP timeout, which is longer than a failover."""
+"""Closes PgBouncer's connections to a former primary as soon as the write Service leads to a new one. If the former primary's node is lost,
+nothing else closes them, and their clients would wait for the TCP timeout, which is longer than a failover."""
 import concurrent.futures
 import logging
 import time
@@ -23,13 +23,13 @@ def servers_of(databases: list[str]) -> list[dict[str, Any]]:
 
 
 def close(databases: list[str], dead: set[int]) -> None:
-    """Closes the server connections whose IDs are in `dead`. Other clients keep their connections, which KILL would close."""
+    """Closes the server connections whose IDs are in `dead`. It avoids PgBouncer's KILL, which would disconnect every client."""
     servers = servers_of(databases)
     for database in databases:
         are_dead = [one["id"] in dead for one in servers if one["database"] == database]
-        if all(are_dead):  # this also ends a login that still waits for the lost node
+        if all(are_dead):  # an immediate RECONNECT also aborts a server login that still waits for the lost node
             pgbouncer.admin("RECONNECT " + pgbouncer.quoted(database, '"'), ANSWER_SECONDS)
-        elif any(are_dead):  # `Holds.reconnect` could get a connection of the former primary
+        elif any(are_dead):  # Holds.reconnect() is unsuitable, because it runs a query that could go to the former primary
             pool_commands.reconnect_between_logins(database, ANSWER_SECONDS)
     in_use = {one["ptr"] for one in servers_of(databases) if one["id"] in dead}
     waiting = [client["id"] for client in pgbouncer.show("CLIENTS") if client["link"] in in_use]
@@ -56,13 +56,15 @@ class Primary:
             self._identity = None
             return
         identity = None
-        if not self.is_lost() and not full_pools.is_full(servers[0]["database"]):  # through PgBouncer, which costs no further connection
+        # Ask through PgBouncer first, because that needs no extra connection to the primary.
+        if not self.is_lost() and not full_pools.is_full(servers[0]["database"]):
             identity = pgbouncer.first_row(IDENTITY, ANSWER_SECONDS, **pgbouncer.as_client(servers[0]["database"]))
         if identity is None:
             servers = servers_of(databases)
             identity = pgbouncer.first_row(IDENTITY, ANSWER_SECONDS, host=host, application_name="scalableapp-pooler",
                                            **pgbouncer.server_login())
-        # A planned change closes its own connections, and must cause no error. It can be shorter than this check.
+        # Ignore this check if the databases were paused since the last one. A planned switchover pauses them, and closes the old
+        # connections itself without client errors.
         previous_check, self._checked_at = self._checked_at, time.monotonic()
         if self._holds.held_any_since(previous_check, databases):
             self._identity, self._dead = None, None

@@ -1,4 +1,5 @@
-"""Holds all clients after a forced failover of the region, until the mover has repaired the map and the keys (shards/failover.py)."""
+"""Pauses the pooler's clients after a forced failover to the other region. That failover can lose the last writes to the shard map and the
+key sequences, so clients wait until shards/failover.py has repaired them."""
 import logging
 import threading
 import time
@@ -23,7 +24,8 @@ class ForcedFailover:
         self._is_holding = False
 
     def announce(self, body: dict[str, Any]) -> tuple[int, Any]:
-        """Starts the hold for a forced term. Cluster 0 repeats the request until it is promoted, so the time limit counts from then."""
+        """Handles the request by which the main PostgreSQL cluster (cluster 0) announces a forced failover. `body["term"]` numbers the
+        failover. Each request pauses clients for at most LONGEST_SECONDS from now, and the cluster repeats it until it is promoted."""
         with self._lock:
             self._term, self._until = max(self._term, int(body["term"])), time.monotonic() + LONGEST_SECONDS
         self.follow()

@@ -1,9 +1,8 @@
-"""Replaces server connections that have outdated state: prepared statements from before a change of the schema, and the settings
-that the server, a role or a database had.
-PgBouncer would hand those to new clients for as long as the connection lives.
+"""Replaces PgBouncer's server connections after a change of the schema, or of the settings of the server, a role or a database. PgBouncer
+would otherwise keep giving new clients connections with outdated prepared statements or settings.
 
-PostgreSQL announces neither change, so this polls its catalog. It does that through PgBouncer, which costs no further connection,
-unless sessions fill the pool."""
+PostgreSQL announces neither change, so this module polls the catalog. The polls go through PgBouncer and need no extra connection, unless
+clients in `Session` mode hold the whole pool."""
 import collections
 import concurrent.futures
 import logging
@@ -15,10 +14,10 @@ from .holds import Holds
 
 POLL_SECONDS = 1
 ANSWER_SECONDS = 2
-REPEAT_AFTER_SECONDS = 5  # the wait before a repeat for standbys, because a poll sees only one of them
+REPEAT_AFTER_SECONDS = 5  # a pool for standbys is reconnected again after this delay, as a standby may replay the change late
 
 SETTINGS = f"SELECT (SELECT sum(hashtext(concat(setdatabase, ' ', setrole, setconfig))) FROM pg_db_role_setting), ({defaults.DEFAULTS})"
-# A hash of the catalog entries that determine the columns of a result.
+# A hash of the catalog entries that determine which columns a prepared statement returns.
 SCHEMA = """SELECT sum(hash) FROM (
     SELECT hashtext(concat(c.oid, ' ', attnum, attname, atttypid, ' ', atttypmod, ' ', attcollation))
     FROM pg_class c JOIN pg_attribute ON attrelid = c.oid AND attrelid >= 16384 AND attnum > 0
@@ -39,16 +38,17 @@ def ask_beside_sessions(database: str, query: str) -> Any:
 class Freshness:
     def __init__(self, holds: Holds, keeps_sessions: bool) -> None:
         self._holds = holds
-        self._settings: dict[str, Any] = {}  # the last answers, by database
+        self._settings: dict[str, Any] = {}  # the last result of SETTINGS, by database
         self._schemas: dict[str, Any] = {}
         self._repeat_at: dict[str, float] = {}
-        self._uncompared: set[str] = set()  # the pools whose defaults were not compared since their last RECONNECT
+        self._uncompared: set[str] = set()  # the reconnected pools that are yet to be checked for changed parameter defaults
         self._ask = ask_beside_sessions if keeps_sessions else ask
         self._jdbc = jdbc.Clients(ask)
         self._defaults = defaults.Defaults(self._ask, keeps_sessions)
 
     def _schema_changed(self, database: str, has_jdbc_clients: bool) -> bool:
-        """Whether the schema has changed. The first check also counts, because a statement may have been prepared just before a change."""
+        """Whether the schema has changed since the last call. The first call has nothing to compare with. It returns True, because the
+        schema may already have changed since a client prepared a statement."""
         if has_jdbc_clients:
             self._jdbc.observe(database)
         before = self._schemas.get(database)
@@ -60,12 +60,13 @@ class Freshness:
         by_address = collections.defaultdict(set)
         for server in servers:
             by_address[server["addr"]].add(server["database"])
-        # Only pools that have a server connection again are compared, because a query would take the last slot of a full database.
+        # After a RECONNECT, check whether a parameter's default has changed (see defaults.py). This waits until the pool has a server
+        # connection again, because the query would otherwise open one, and could take PostgreSQL's last connection slot.
         renewed = self._uncompared & {server["database"] for server in servers}
         self._uncompared -= {name for name in renewed if self._defaults.compare(name)}
         self._defaults.disconnect_outdated()
         sessions = self._defaults.sessions()
-        # The settings of all databases are in one catalog.
+        # One query for each server is enough, because the settings of all its databases are in one catalog.
         settings = {address: pool.submit(self._ask, min(names), SETTINGS) for address, names in by_address.items()}
         of_jdbc = self._jdbc.databases_in_use()
         prepared = of_jdbc | {server["database"] for server in servers if server["prepared_statements"]}
@@ -81,7 +82,7 @@ class Freshness:
         self._jdbc.disconnect_outdated()
 
     def _follow_settings(self, answers: dict[str, Any], sessions: set[int]) -> None:
-        """Reconnects the databases whose settings have changed. One that had no server connection is renewed when it has one again."""
+        """Reconnects the pools whose settings have changed. A pool without a server connection is checked once it has one again."""
         changed = {name: answer for name, answer in answers.items() if answer and answer != self._settings.get(name)}
         if not changed and not self._repeat_at and not self._uncompared and all(answers.values()):
             self._defaults.note_unchanged(sessions)

@@ -1,4 +1,4 @@
-"""Keeps this pod's own queries out of the queue of a full pool. In `Session` mode, clients can hold every server connection for days."""
+"""Lets the pooler pod's own queries bypass a full PgBouncer pool. In `Session` mode, clients can hold all its connections for days."""
 from typing import Any
 
 from . import pgbouncer
@@ -11,10 +11,11 @@ def _full_database(name: str) -> dict[str, Any] | None:
 
 
 def is_full(name: str) -> bool:
-    """Whether sessions hold all server connections. It is never so in `Transaction` mode, where a query gets its turn."""
+    """Whether clients in `Session` mode occupy all server connections of the pool. Always false in `Transaction` mode."""
     return _full_database(name) is not None
 
 
 def address_of(name: str) -> dict[str, str]:
-    """Returns the address of the pool, which costs no further connection, or that of its server while the pool is full."""
+    """Returns the connection arguments for the pooler pod's own query. It goes through the pool, or straight to PostgreSQL if the pool is
+    full. Using the pool saves a server connection."""
     return pgbouncer.as_pool(database) if (database := _full_database(name)) else pgbouncer.as_client(name)

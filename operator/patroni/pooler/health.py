@@ -1,5 +1,5 @@
-"""The readiness of a pooler pod. A pod that cannot serve leaves the Service only while another pod can: when all are affected, as in
-a failover, a refused connection helps nobody."""
+"""Decides whether a pooler pod is ready. A pod that cannot serve becomes unready only while another pooler can serve. When none can, as in
+a failover, all stay in the Service, because an empty Service would only refuse the clients' connections."""
 import contextlib
 import socket
 import threading
@@ -11,12 +11,12 @@ from . import peers, pgbouncer
 from .supervisor import Supervisor
 
 ROUND_SECONDS = 2
-# After a failover, the write Service changes on some nodes earlier than on others.
+# A pod is cut off from the primary after this many failed checks. One is too few: after a failover, some nodes update Service rules late.
 ROUNDS_UNTIL_CUT_OFF = 3
 
 
 def accepts_connections(host: str) -> bool:
-    """Whether the host accepts TCP connections. It does not log in, so full slots or a busy server do not change the result."""
+    """Whether the host accepts TCP connections. It does not log in, so max_connections or a busy server do not change the result."""
     for address in resolver.addresses(host, ROUND_SECONDS):
         with contextlib.suppress(OSError), socket.create_connection((address, pgbouncer.PORT), ROUND_SECONDS):
             return True
@@ -32,7 +32,7 @@ def peer_serves(address: str) -> bool:
 
 
 class Health:
-    """The pod's health. Its HTTP endpoints only read what `follow` has found, so they never wait."""
+    """The pod's health. The method `follow` runs the checks in the background, so that the HTTP endpoints never wait."""
 
     def __init__(self, write_host: str, supervisor: Supervisor, lacks_connection: Callable[[], bool]) -> None:
         self._write_host, self._supervisor, self._lacks_connection = write_host, supervisor, lacks_connection
@@ -46,7 +46,8 @@ class Health:
         return self.has_served.is_set() and self._reaches_primary and not self._supervisor.is_hung() and not self._lacks_connection()
 
     def note_lack_of_slot(self, peers_host: str | None) -> None:
-        """Handles a full database at startup: the pod is ready if no peer serves. It finds the peers itself, as no poll may have ended."""
+        """Makes this starting pod ready if no other pooler serves. It is called when PostgreSQL has no free connection (slot) for the first
+        query. It looks up the other poolers itself, because `self.peers` may not be filled yet."""
         others = self.peers
         with contextlib.suppress(OSError, ValueError):
             others = peers.find(peers_host) if peers_host else []

@@ -1,4 +1,5 @@
-"""Pauses databases in PgBouncer. A planned change of a cluster and the move of a shard may hold the same one."""
+"""Pauses databases in PgBouncer. Several holders, such as a switchover and a shard move, can pause one database. It resumes when the last
+holder releases it."""
 import contextlib
 import logging
 import threading
@@ -9,7 +10,7 @@ import psycopg2
 
 from . import full_pools, pgbouncer, pool_commands
 
-LOGIN_SECONDS = 1  # a pause waits that long for a server login in progress
+LOGIN_SECONDS = 1  # how long a pause waits for PgBouncer to finish a login to PostgreSQL, which PAUSE would abort
 
 logger = logging.getLogger("pooler")
 
@@ -18,12 +19,13 @@ class Holds:
     def __init__(self) -> None:
         self._lock = threading.Condition()
         self._names: dict[str, list[str]] = {}  # the paused database names, by holder
-        self._released_at: dict[str, float] = {}  # by name
+        self._released_at: dict[str, float] = {}  # when each database was last resumed
         self._logging_in: list[str] = []
 
     def hold(self, holder: str, names: list[str], seconds: float, at_once: bool = False, reads_only: bool = False) -> bool:
-        """Pauses the databases, and returns whether their open transactions ended in time. They stay paused either way. `at_once` skips the
-        wait for server logins, for a caller to which a late write is worse than an error."""
+        """Pauses the databases, and returns whether their open transactions ended within `seconds`. They stay paused either way. A pause
+        aborts PgBouncer's logins to PostgreSQL, so it first waits for them. `at_once` skips that wait, at the risk of errors for
+        clients."""
         suffixes = (pgbouncer.READ_SUFFIX,) if reads_only else ("", pgbouncer.READ_SUFFIX)
         with contextlib.suppress(psycopg2.Error, TimeoutError), contextlib.ExitStack() as stack:
             with self._lock:
@@ -32,7 +34,7 @@ class Holds:
                 self._lock.wait_for(lambda: set(own).isdisjoint(self._logging_in), deadline - time.monotonic())
                 if holder not in self._names:  # released during the wait
                     return False
-                # All commands are sent at once, because PgBouncer answers only when the database is idle.
+                # Every PAUSE is sent before any answer is awaited, because PgBouncer answers only once that database is idle.
                 commands = stack.enter_context(pool_commands.sent_between_logins("PAUSE", own, deadline))
             deadline = time.monotonic() + seconds
             return all(pgbouncer.finishes(command, deadline) for command in commands)
@@ -48,7 +50,7 @@ class Holds:
 
     @contextlib.contextmanager
     def postponed(self, name: str) -> Iterator[bool]:
-        """Delays pauses during a block that causes a server login. Yields False if the database is already paused."""
+        """Makes hold() wait during a block in which PgBouncer logs in to PostgreSQL. Yields False if the database is already paused."""
         with self._lock:
             is_open = not self._is_held(name)
             self._logging_in.append(name)
@@ -60,11 +62,11 @@ class Holds:
                 self._lock.notify_all()
 
     def reconnect(self, name: str, seconds: float) -> bool:
-        """Closes each server connection when its transaction ends. Returns False if the call has to be repeated, as during a pause, which
-        would abort the login that follows."""
+        """Makes PgBouncer replace each connection to PostgreSQL when its transaction ends. Returns False if the caller must retry. It does
+        nothing while the database is paused, because the pause would abort the new connection's login."""
         if self._is_held(name):
             return False
-        if full_pools.is_full(name):  # the pool's clients already keep its server connections in use
+        if full_pools.is_full(name):  # `server_in_use` keeps one connection to PostgreSQL busy, which a full pool's clients already do
             return pool_commands.reconnect_between_logins(name, seconds)
         with (contextlib.suppress(psycopg2.Error, TimeoutError), pool_commands.server_in_use(name, seconds),
               self.postponed(name) as is_open):

@@ -1,9 +1,12 @@
-"""The JDBC driver remembers the columns of a prepared statement until PostgreSQL reports that they have changed. A new server connection
-never reports that, so such a client would fail at its next use of the statement, however late, or misread a column. These clients are
-disconnected between two transactions. A pool checks an idle connection before it lends it, so only busy ones see an error.
+"""Disconnects PgBouncer's JDBC clients after a schema change has made their prepared statements outdated.
 
-A program that migrates as it starts does not survive that, and neither PostgreSQL nor PgBouncer tells who changed the schema. So a program
-that has just started is disconnected only if a prepared statement reads the changed table, and only once the schema is quiet."""
+The JDBC driver caches a prepared statement's columns until PostgreSQL reports that they changed. Only the server connection that prepared
+the statement would report that, but PgBouncer's server connections are replaced after a schema change. The client would then fail or
+misread a column. So it is disconnected between transactions. The application rarely sees an error, as its pool tests idle connections
+before reuse.
+
+A program that migrates the schema at startup must not be disconnected midway, but nothing reports which client changed the schema. So a
+newly started program is disconnected only if a prepared statement reads the changed table, and only after the changes have stopped."""
 import dataclasses
 import logging
 import math
@@ -16,8 +19,8 @@ from typing import Any
 from . import pgbouncer
 
 APPLICATION_NAME = "PostgreSQL JDBC Driver"
-ATTEMPTS, ATTEMPT_SECONDS = 10, 0.02  # at each poll, to meet a busy client between two transactions
-STARTING_SECONDS = 600  # how long a new address counts as a starting program
+ATTEMPTS, ATTEMPT_SECONDS = 10, 0.02  # the retries in each poll to catch a busy client between two transactions
+STARTING_SECONDS = 600  # how long the program at a new client address counts as still starting
 FORGET_ADDRESS_SECONDS = 60
 SHORT_QUIET_SECONDS, LONG_QUIET_SECONDS = 2, 60
 LONGEST_STEP_SECONDS = 900
@@ -27,7 +30,7 @@ TYPES = """SELECT json_object_agg(name, types) FROM (
     SELECT c.oid::regclass::text, string_agg(atttypid::text, ' ' ORDER BY attnum)
     FROM pg_class c JOIN pg_attribute ON attrelid = c.oid AND attrelid >= 16384 AND attnum > 0
     WHERE relkind IN ('r', 'p', 'v', 'm', 'f') AND relpersistence <> 't' AND NOT relispartition GROUP BY c.oid) AS tables (name, types)"""
-# This query sees only one server connection, which is the one that PgBouncer uses most.
+# Lists the prepared statements not seen before. It covers only one server connection, the one that PgBouncer uses most.
 NEW_STATEMENTS = """SELECT json_object_agg(hashtext(statement), statement) FROM pg_prepared_statements
     WHERE hashtext(statement) <> ALL ('{%s}'::int[])"""
 MOST_KNOWN_STATEMENTS = 1000
@@ -48,9 +51,9 @@ def is_retyped(before: str, now: str) -> bool:
 
 @dataclasses.dataclass
 class Database:
-    types: dict[str, str] | None = None  # by table
+    types: dict[str, str] | None = None  # the OIDs of the column types, by table
     statements: set[int] = dataclasses.field(default_factory=set)  # hashes of the prepared statements seen so far
-    # When each word was first seen in a statement that returns rows. `read_whole_since` covers only statements that select `*`.
+    # When each word, such as a table name, was first seen in a query. `read_since` covers all queries, `read_whole_since` only `SELECT *`.
     read_since: dict[str, float] = dataclasses.field(default_factory=dict)
     read_whole_since: dict[str, float] = dataclasses.field(default_factory=dict)
     migrating_since: float = 0
@@ -67,7 +70,8 @@ class Database:
                 self.read_whole_since.setdefault(word, now)
 
     def affected_since(self, table: str, has_new_type: bool) -> list[float]:
-        """Returns when the statements that a change affects were first seen. An added column affects only those that select `*`."""
+        """Returns when statements affected by a change of `table` were first seen. If no column type changed, only `SELECT *` is
+        affected."""
         since = self.read_since if has_new_type else self.read_whole_since
         name = re.findall(r"\w+", table.lower())[-1:]
         return [since[word] for word in (*name, ANY_TABLE) if word in since]
@@ -86,8 +90,8 @@ class Clients:
         self._clock = clock
         self._databases: dict[str, Database] = {}
         self._addresses: dict[str, Address] = {}
-        self._outdated: dict[int, float] = {}  # by client: for how long the schema has to be quiet
-        self._requests: dict[int, Any] = {}  # by outdated client: the request that it ran at the last poll
+        self._outdated: dict[int, float] = {}  # by client ID: how many seconds the schema must stay unchanged before the disconnect
+        self._requests: dict[int, Any] = {}  # by ID of a client in `_outdated`: its request's start time at the last poll
         self._disconnected_at: float | None = None
 
     def databases_in_use(self) -> set[str]:
@@ -117,14 +121,16 @@ class Clients:
             database.note_statement(text.lower(), self._clock())
 
     def _quiet_seconds(self, address: str, migrating_since: float, affected_since: list[float]) -> float | None:
-        """Returns how long the schema must be quiet before this address's clients are disconnected, or None if they stay connected."""
+        """Returns how long the schema must stay unchanged before the clients at `address` are disconnected, or None to keep them."""
         first_seen = self._addresses[address].first_seen if address in self._addresses else self._clock()
         if migrating_since - first_seen > STARTING_SECONDS:
-            # The polls can miss a rare statement.
+            # This program started too long ago to be migrating. Disconnect it even without a known affected statement: polls can miss one.
             return 0 if affected_since else LONG_QUIET_SECONDS
         if not affected_since:
             return None
-        # An earlier statement is the previous release's, and a later one the migration's own.
+        # This program started recently, so it may be the one that migrates. But if all affected statements first appeared between its start
+        # and the migration's start, it was already serving. Earlier statements may be the previous release's, and later ones the
+        # migration's own.
         was_serving = all(first_seen <= since <= migrating_since for since in affected_since)
         return SHORT_QUIET_SECONDS if was_serving else LONG_QUIET_SECONDS
 
@@ -146,7 +152,7 @@ class Clients:
                     self._outdated[one["id"]] = seconds and max(seconds, self._outdated.get(one["id"], 0))
 
     def _note_long_statements(self, clients: list[dict[str, Any]]) -> None:
-        """Records long-running requests, because a step of a migration may run for long without changing a column."""
+        """Notes a request that lasts from one poll to the next. It may be a slow migration step, so it postpones the disconnect."""
         requests = {one["id"]: one["request_time"] for one in clients if one["link"] and self._outdated[one["id"]] == LONG_QUIET_SECONDS}
         for one in clients:
             database = self._databases[one["database"]]

@@ -26,13 +26,15 @@ def lacks_only_a_slot(write_host: str) -> bool:
 
 
 def await_first_login(state: health.Health, shards: routes.Routes, settings: contract.PoolerSettings) -> None:
-    """A pod is not ready before a query has passed through it, unless the application's pods hold every slot of the database and
-    no other pod serves. They release the slots only by moving to a pooler that is ready."""
+    """Waits until a query has passed through PgBouncer, and then marks this pod ready.
+
+    That could deadlock: application pods that connect directly may hold all of PostgreSQL's connections, and they move to the pooler only
+    once it is ready. So if PostgreSQL has no free connection and no other pooler serves, this pod becomes ready without a query."""
     host = paths.LISTEN or "127.0.0.1"
 
     def serves() -> bool:
         login = pgbouncer.client_login()
-        if full_pools.is_full(login["dbname"]):  # clients came first, as they can when the container restarts
+        if full_pools.is_full(login["dbname"]):  # clients have already filled the pool, as can happen after a container restart
             return True
         one_of_each_cluster = {record.cluster: name for name, record in shards.located.items() if number_of(name) is not None}
         return any(pgbouncer.first_row("SELECT 1", 5, host=host, **{**login, "dbname": name}) is not None
@@ -65,7 +67,7 @@ def main() -> None:
     own = certificates.Certificates(list(settings.tls_names), settings.has_signer)
     own.refresh(time.time())
     pgbouncer.configure(settings, [], [])
-    # Container runtimes set a soft limit of 1,024 open files, and each client needs one.
+    # Raises the soft limit of open files, because container runtimes set it to 1,024 and each client needs one file.
     most_files = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
     resource.setrlimit(resource.RLIMIT_NOFILE, (most_files, most_files))
     process = supervisor.Supervisor()

@@ -1,4 +1,4 @@
-"""A member's part: it pauses the poolers before its server stops on purpose. A standby pauses only the clients that read from standbys."""
+"""Runs in a database pod, and pauses the PgBouncer pods before PostgreSQL's planned stop. A standby pauses only the read-only pools."""
 import concurrent.futures
 import contextlib
 import logging
@@ -20,8 +20,8 @@ def is_ready(pod: dict[str, Any]) -> bool:
 
 
 def addresses(namespace: str, selector: str) -> dict[str, bool]:
-    """Returns each pooler's address with its readiness. It asks the API server, because DNS may lack a new pod. Terminating pods are left
-    out, because the requests have a password and such an address may already belong to another pod."""
+    """Returns whether each pooler is ready, by IP address. It asks the API server, because DNS may lack a new pod. Terminating pods are
+    left out, because their address may already belong to another pod, which must not get the password sent to poolers."""
     pods = api_server.call(f"namespaces/{namespace}/pods?labelSelector={urllib.parse.quote(selector)}", timeout=3)["items"]
     return {pod["status"]["podIP"]: is_ready(pod) for pod in pods
             if pod["status"].get("phase") == "Running" and "podIP" in pod["status"] and "deletionTimestamp" not in pod["metadata"]}
@@ -41,7 +41,7 @@ def tell_all(hosts: list[str], path: str, change: dict[str, Any]) -> None:
 
 @contextlib.contextmanager
 def paused(namespace: str, selector: str, cluster: int, reads_only: bool = False) -> Iterator[None]:
-    """Pauses the poolers during the block. A pooler that cannot be paused does not hold up the change."""
+    """Pauses the poolers during the `with` block. The block runs even if a pooler cannot be paused."""
     try:
         hosts = list(addresses(namespace, selector))
     except OSError as error:
@@ -80,7 +80,8 @@ def install(ha_class: Any, postgresql_class: Any, api_class: Any, namespace: str
         before_stop(server)
 
     def reconnect(request: Any) -> None:
-        """Pauses the poolers briefly, which closes their server connections, so that a departing standby has none."""
+        """Handles POST /reconnect, which a standby sends to its own Patroni before it stops (leave.py). It pauses the poolers for a moment,
+        which makes them close their connections to this standby."""
         if request.server.check_access(request):
             with pause_of(request.server.patroni.ha):
                 request.write_response(200, "done")

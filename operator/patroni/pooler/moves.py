@@ -1,4 +1,4 @@
-"""A pooler's part in the move of a shard: it holds the shard's queries, and then sends them to where the records say."""
+"""Pauses a shard's queries in PgBouncer while the shard moves to another PostgreSQL cluster, and then routes them to its new place."""
 import threading
 import time
 from typing import Any
@@ -9,7 +9,7 @@ from .configuration import Configuration
 from .holds import Holds
 from .routes import Routes
 
-DRAIN_SECONDS = 0.7  # the wait for open transactions; the mover tries again later if one takes longer
+DRAIN_SECONDS = 0.7  # how long to wait for open transactions to end; if one takes longer, the move is retried later
 LEASE_SECONDS = 5
 
 
@@ -50,11 +50,12 @@ class Moves:
                 del self._paused[name]
                 try:
                     self._configuration.unpin(name)
-                finally:  # an outdated route leads to a fenced copy
+                finally:  # safe even if the route still leads to the shard's old cluster, because that cluster refuses the shard's writes
                     self._holds.release(name, with_reload=True)
 
     def _resume_in_time(self, name: str, started: float) -> None:
-        """Ends a pause after its lease. If the mover died with the shard closed, clients wait for its successor instead of failing."""
+        """Ends a pause after LEASE_SECONDS, in case resume() is never called. A crash during a move can leave the shard closed (FENCED).
+        The pause then lasts longer, up to a limit, so that clients do not fail while shards/repair.py finishes or undoes the move."""
         time.sleep(LEASE_SECONDS)
         while self._paused.get(name) == started and self._is_closed(name) and time.monotonic() - started < pause.LONGEST_PAUSE_SECONDS:
             time.sleep(0.1)

@@ -1,4 +1,4 @@
-"""Holds the clients' queries during a planned change. The pooler ends each pause by itself, so nothing that dies can leave it paused."""
+"""Pauses queries during a switchover or restart. The pooler ends each pause itself, so a crashed requester cannot leave it paused."""
 import logging
 import threading
 import time
@@ -9,7 +9,7 @@ from . import pgbouncer
 from .holds import Holds
 from .routes import Routes
 
-DRAIN_SECONDS = 5  # the wait for open transactions; the change cuts off a longer one
+DRAIN_SECONDS = 5  # how long a pause waits for open transactions; the switchover or restart aborts longer ones
 LONGEST_PAUSE_SECONDS = 30
 
 logger = logging.getLogger("pooler")
@@ -18,12 +18,12 @@ logger = logging.getLogger("pooler")
 class Change(NamedTuple):
     cluster: int
     name: str
-    reads_only: bool  # true if the change affects only a standby
+    reads_only: bool  # true if the switchover or restart affects only a standby
 
 
 class Pause:
-    """The pause of one cluster's databases for one change. Each pause has its own hold, because the next member may begin to restart before
-    the pause for the previous one has ended."""
+    """The pause of one cluster's databases for one switchover or restart. Pauses are released independently, because the next member may
+    begin to restart before the pause for the previous one has ended."""
 
     def __init__(self, settings: contract.PoolerSettings, change: Change, routes: Routes, holds: Holds) -> None:
         self.change, self._routes, self._holds = change, routes, holds
@@ -38,8 +38,8 @@ class Pause:
         return pgbouncer.first_row(query, 1, host=host, application_name="scalableapp-pooler", **pgbouncer.server_login())
 
     def _leader(self, may_follow: bool = True) -> Any:
-        """Returns the leader's start time, and whether it follows another region. The Service may be behind Patroni or ahead of it, so the
-        query waits a moment for a promotion to end."""
+        """Returns the start time of the server behind the write Service, and whether that server is a standby. The Service can switch to a
+        standby before its promotion has finished. If `may_follow` is False, the query waits up to 0.6 s for the promotion."""
         return self._ask(self._write_host, "SELECT pg_postmaster_start_time(), pg_is_in_recovery() FROM generate_series(1, 60) "
                                            f"WHERE {may_follow} OR NOT pg_is_in_recovery() OR pg_sleep(0.01) IS NULL LIMIT 1")
 
@@ -71,7 +71,7 @@ class Pause:
     def _resume_in_time(self, before: Any) -> None:
         try:
             while time.monotonic() - self.started < self._longest and not self._servers_are_back(before):
-                time.sleep(0.2)  # a node refuses only six connections in a row, and then lets them hang
+                time.sleep(0.2)  # not faster, because the Kubernetes node refuses only six connections in a row, and further ones hang
         finally:
             self._resume()
         logger.info("resumed after %.1f s", time.monotonic() - self.started)

@@ -1,5 +1,5 @@
-"""The other pooler pods. A client cancels a query by a new connection, which the Service may give to any pod. The key of each
-connection has the ID of its PgBouncer, so the others can pass the request on."""
+"""Finds the other pooler pods. A client cancels a query through a new connection, which the Service may send to any pod. The cancel key
+contains the ID of the right PgBouncer, so the receiving one can forward the request."""
 import contextlib
 import functools
 import socket
@@ -16,7 +16,7 @@ HOSTS_FILE = "/etc/hosts"
 
 @functools.cache
 def own_address() -> str:
-    """Returns this pod's address in the headless Service. A dual-stack pod has two, and the kubelet lists that one first."""
+    """Returns this pod's address in the headless Service. A dual-stack pod has two addresses, and the first in /etc/hosts is used."""
     if not paths.LISTEN:
         with contextlib.suppress(OSError), open(HOSTS_FILE, encoding="utf-8") as hosts:
             for words in map(str.split, hosts):
@@ -26,7 +26,8 @@ def own_address() -> str:
 
 
 def id_of(address: str) -> int:
-    """Derives a peer ID from an address, as pods have no numbers. One pair in 16,383 collides, and loses some cancellations."""
+    """Hashes an address to a PgBouncer peer ID, because a Deployment's pods have no ordinals. Two pods get the same ID with a chance of 1
+    in 16,383, and some of their cancel requests are then lost."""
     return zlib.crc32(address.encode()) % HIGHEST_ID + 1
 
 
@@ -39,6 +40,6 @@ def find(host: str) -> list[str]:
 
 def follow(host: str, on_answer: Callable[[list[str]], None]) -> None:
     while True:
-        with contextlib.suppress(OSError, ValueError):  # the last answer stays in force
+        with contextlib.suppress(OSError, ValueError):  # if DNS fails, the previous list of poolers stays in use
             on_answer(find(host))
         time.sleep(POLL_SECONDS)

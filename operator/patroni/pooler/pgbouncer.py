@@ -25,12 +25,12 @@ ADMIN = {"host": paths.WORK, "user": "pgbouncer", "dbname": "pgbouncer"}
 
 @dataclasses.dataclass(frozen=True)
 class Database:
-    """A shard, or one of `database.databases`."""
+    """A database that PgBouncer serves: a shard, or an entry of the spec's `database.databases`."""
     name: str
     hosts: dict[str, str]  # the host names for "write" and "read"
     database: str  # the database's name on those hosts
     pool_size: int
-    verifier: str | None  # the password verifier of the database's own user; None if it uses the application's
+    verifier: str | None  # the password hash of the database's own user; None if clients log in as the application's user
 
 
 def client_login() -> dict[str, str]:
@@ -59,8 +59,8 @@ def lines_of(database: Database) -> list[str]:
 
 
 def access_rules(owners: list[str]) -> str:
-    """Returns hba.conf. PgBouncer logs in to each database as a fixed user, so a client must reach only its own database. The Unix socket
-    is trusted, because only this pod has it."""
+    """Returns hba.conf, which admits each client only to its own database. PostgreSQL cannot check that, because PgBouncer logs in to each
+    database as a fixed user. The Unix socket needs no password, because only this pod can reach it."""
     rules = []
     for owner in owners:
         user = quoted(owner, '"')  # quoted, because `all` would otherwise be a keyword
@@ -71,7 +71,8 @@ def access_rules(owners: list[str]) -> str:
 
 
 def without_taken_names(databases: list[Database], first: str) -> list[Database]:
-    """Drops databases whose names the pooler uses itself. Earlier releases accepted them, but they would take over other clients."""
+    """Omits a database whose name is `pgbouncer` or another database's read alias (NAME_ro). Earlier operator versions accepted such names,
+    but the database would receive clients meant for the admin console or the alias."""
     taken = {ADMIN["dbname"], *(name + READ_SUFFIX for name in (first, *(database.name for database in databases)))}
     return [database for database in databases if database.name not in taken]
 
@@ -80,7 +81,7 @@ def configure(settings: contract.PoolerSettings, databases: list[Database], othe
     """Writes the configuration, and returns whether PgBouncer has to reload. `others` has the addresses of the other pooler pods."""
     client, server = client_login(), server_login()
     databases = without_taken_names(databases, client["dbname"])
-    # PgBouncer goes on accepting a user that has logged in once and is then removed from this file.
+    # Removed users get a random password, because PgBouncer keeps accepting a known user that is simply missing from users.txt.
     owners = {database.name: database.verifier or UNKNOWN_PASSWORD for database in databases if database.verifier is not None}
     users = {logins.OWNER: UNKNOWN_PASSWORD, logins.SECOND: UNKNOWN_PASSWORD, **owners, **logins.read(MOUNT).passwords}
     changed = paths.write_private("users.txt", "".join(" ".join(quoted(value, '"') for value in pair) + "\n" for pair in users.items()))
@@ -94,15 +95,15 @@ def configure(settings: contract.PoolerSettings, databases: list[Database], othe
                "ignore_startup_parameters": "extra_float_digits",  # the JDBC driver sends it
                "client_tls_sslmode": "require" if settings.tls_required else "prefer", "server_tls_sslmode": "prefer",
                "client_tls_cert_file": certificates.FOR_CLIENTS, "client_tls_key_file": certificates.FOR_CLIENTS,
-               # The CA files are not used to verify, but PgBouncer would otherwise load the system's CAs, which the image lacks.
+               # No certificate is verified, but without these files PgBouncer would load the system's CAs, which the image lacks.
                "client_tls_ca_file": certificates.CA, "server_tls_ca_file": certificates.CA,
-               # The defaults of 15 s would outlast a failover.
+               # Both default to 15 s, which would keep clients waiting after a failover has ended.
                "server_login_retry": 0.2, "server_connect_timeout": 3,
-               # A wait in a pause is intended, and clients would log the notice.
+               # Turns off the notice about a long wait, which clients would log during every planned pause.
                "query_wait_notify": 0,
-               # Nothing closes a connection to a primary whose node is lost.
+               # TCP timeouts detect a primary whose node is lost, because nothing else closes such a connection.
                "tcp_keepidle": 5, "tcp_keepintvl": 2, "tcp_keepcnt": 3, "tcp_user_timeout": 15000,
-               # Reads return to a standby that was away, because connections are replaced in time.
+               # Server connections are replaced every five minutes, so that a standby that was down gets its share of reads again.
                "server_lifetime": 300, "log_connections": 0, "log_disconnections": 0, "log_stats": 0}
     changed |= paths.write_private("hba.conf", access_rules(list(owners)))
     lines = ["[databases]", f"{client['dbname']} = host={settings.write_host} {target}",
@@ -123,7 +124,7 @@ def finishes(connection: Any, deadline: float) -> bool:
 
 @contextlib.contextmanager
 def connected(seconds: float, **address: Any) -> Iterator[Any]:
-    """Yields an asynchronous cursor, because libpq's own timeout is at least two seconds and does not cover a query."""
+    """Yields a cursor of an asynchronous connection. libpq's own timeout would be at least two seconds, and would not cover queries."""
     deadline = time.monotonic() + seconds
     with contextlib.closing(psycopg2.connect(async_=True, port=PORT, **resolver.resolved(address, seconds))) as connection:
         if not finishes(connection, deadline):
@@ -132,18 +133,18 @@ def connected(seconds: float, **address: Any) -> Iterator[Any]:
 
 
 def as_client(database: str) -> dict[str, str]:
-    """The address of a pool, for this pod's own queries."""
+    """Returns the connection arguments with which this pod queries a database through its own PgBouncer."""
     return {"host": paths.WORK, "user": logins.OWNER, "dbname": database}
 
 
 def as_pool(database: dict[str, Any]) -> dict[str, str]:
-    """Returns the address and login that a pool uses for its server. `database` is a row of SHOW DATABASES."""
+    """Returns the arguments for connecting straight to the PostgreSQL server behind a pool. `database` is a row of SHOW DATABASES."""
     return {**server_login(), "host": database["host"], "user": database["force_user"], "dbname": database["database"],
             "application_name": "scalableapp-pooler"}
 
 
 def answer(query: str, seconds: float, **address: Any) -> tuple[list[str], list[Any]] | None:
-    """The names of the columns and the rows, or None if they do not come in time."""
+    """Runs a query. Returns its column names and its rows, or None after an error or a timeout."""
     deadline = time.monotonic() + seconds
     with contextlib.suppress(psycopg2.Error, TimeoutError), connected(seconds, **address) as cursor:
         cursor.execute(query)
@@ -153,7 +154,6 @@ def answer(query: str, seconds: float, **address: Any) -> tuple[list[str], list[
 
 
 def first_row(query: str, seconds: float, **address: Any) -> Any:
-    """Returns the query's first row, or None if there is no row or no answer in time."""
     found = answer(query, seconds, **address)
     return found[1][0] if found and found[1] else None
 

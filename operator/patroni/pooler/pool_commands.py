@@ -1,7 +1,8 @@
-"""Sends PAUSE, RECONNECT and the RELOAD of a new route without costing clients an error.
+"""Sends PAUSE, RECONNECT and RELOAD to PgBouncer in such a way that no client gets an error.
 
-Each of them aborts a server login that is in progress, and PgBouncer counts that as a failed login. Until the next login succeeds, it
-disconnects every client that starts a query while the pool has no server connection ("server login has been failing")."""
+A "server login" is PgBouncer's own login to PostgreSQL. PAUSE and RECONNECT abort a server login in progress, and so does a RELOAD that
+changes the database's host. PgBouncer counts that as a failed login. Until the next login succeeds, it disconnects every client that starts
+a query while the pool has no server connection ("server login has been failing")."""
 import contextlib
 import socket
 import time
@@ -33,8 +34,8 @@ def logging_in(console: Any) -> set[str]:
 
 @contextlib.contextmanager
 def sent_between_logins(command: str, databases: list[str], deadline: float) -> Iterator[list[Any]]:
-    """Sends the command for each database as soon as it has no login in progress, or at the deadline. Yields the connections on which
-    the answers arrive. They are opened first, because a login can still begin between the check and the command."""
+    """Sends the command for each database as soon as that database has no server login in progress, or at the deadline. Yields the admin
+    connections on which the replies arrive. They are opened in advance, to leave little time for a new login between check and command."""
     with contextlib.ExitStack() as stack:
         console, *cursors = (stack.enter_context(pgbouncer.connected(CONSOLE_SECONDS, **pgbouncer.ADMIN))
                              for _ in range(len(databases) + 1))
@@ -48,7 +49,7 @@ def sent_between_logins(command: str, databases: list[str], deadline: float) -> 
 
 
 def reconnect_between_logins(database: str, seconds: float) -> bool:
-    """Sends RECONNECT without using a server connection. Returns True if PgBouncer has confirmed it."""
+    """Sends RECONNECT while no server login is in progress, without occupying a server connection. Returns whether PgBouncer confirmed."""
     with (contextlib.suppress(psycopg2.Error, TimeoutError),
           sent_between_logins("RECONNECT", [database], time.monotonic() + seconds) as (command,)):
         return pgbouncer.finishes(command, time.monotonic() + seconds)
@@ -57,17 +58,17 @@ def reconnect_between_logins(database: str, seconds: float) -> bool:
 
 @contextlib.contextmanager
 def server_in_use(database: str, seconds: float) -> Iterator[None]:
-    """Keeps one server connection in the pool, so that PgBouncer queues clients after a failed login."""
+    """Holds a server connection during the block. While a pool has one, a failed login makes clients wait instead of disconnecting them."""
     with pgbouncer.connected(seconds, **pgbouncer.as_client(database)) as cursor:
         run(cursor, "BEGIN", seconds)
         yield
 
 
 def reconnect_and_await_login(database: str, seconds: float) -> bool:
-    """Sends RECONNECT and waits for a server login. Call it within `server_in_use`. Returns True if PgBouncer has confirmed it."""
+    """Sends RECONNECT and waits for a server login. Call it within `server_in_use`. Returns whether RECONNECT was confirmed."""
     if not pgbouncer.admin("RECONNECT " + pgbouncer.quoted(database, '"'), seconds):
         return False
-    # After RECONNECT, PgBouncer admits a new client only when a server login has succeeded. It starts one even if the pool is full.
+    # Connect as a client to wait for the login. After RECONNECT, PgBouncer admits no client before a new server login, even in a full pool.
     with contextlib.suppress(psycopg2.Error, TimeoutError), pgbouncer.connected(seconds, **pgbouncer.as_client(database)):
         pass
     return True
@@ -79,10 +80,10 @@ def query_message(query: str) -> bytes:
 
 
 def reload_and_resume(databases: set[str]) -> tuple[bool, bool]:
-    """Sends RELOAD and RESUME together. Returns whether PgBouncer has reloaded, and whether all databases have resumed.
+    """Sends RELOAD and RESUME in one write. Returns whether PgBouncer has reloaded, and whether all databases have resumed.
 
-    Once a database has a new route, a connecting client starts a server login even during a pause, which
-    aborts it. PgBouncer serves no client between commands that arrive in one write, but libpq sends only one at a time."""
+    A client that arrived between the commands would start a server login to the new host, which PgBouncer, still paused, would abort.
+    PgBouncer serves no client between commands that arrive together. This uses the raw socket, as libpq sends one command at a time."""
     commands = ["RELOAD", *("RESUME " + pgbouncer.quoted(name, '"') for name in databases)]
     answers = b""
     with (contextlib.suppress(psycopg2.Error, OSError), pgbouncer.connected(CONSOLE_SECONDS, **pgbouncer.ADMIN) as cursor,

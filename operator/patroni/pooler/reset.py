@@ -1,40 +1,41 @@
-"""The SQL that erases a client's session state before the next client gets the server connection.
+"""The "reset": the SQL that erases a client's session state before PgBouncer gives the server connection to the next client. It also logs
+the state that the client left behind, such as a temporary table, so that the status can warn that the application loses such state.
 
-PgBouncer ignores an error of its reset query, so `exit_on_error` makes PostgreSQL close the connection instead. PgBouncer also limits that
-query to 506 bytes. The query therefore has only the statements that isolate clients, and the members store the rest in two settings of
-the poolers' roles."""
+PgBouncer ignores a failed reset, so the SQL sets `exit_on_error`, which makes PostgreSQL close the connection on an error.
+PgBouncer limits its reset query to 506 bytes, enough only for the statements that isolate clients. The PostgreSQL pods store the remaining
+SQL in two settings of the poolers' database roles (ROLE_SETTINGS), and the reset query executes it from there."""
 # PgBouncer tracks these parameters for each client, and sets them on each server connection that the client gets.
 TRACKED = ("application_name", "client_encoding", "DateStyle", "default_transaction_read_only", "IntervalStyle", "scram_iterations",
            "search_path", "standard_conforming_strings", "TimeZone")
-# Parameters that are not reported as session state. Drivers set the first two on each connection, and they change no result.
+# Changes of these parameters are not logged as leftover session state. Drivers always set the first two, which affect no query result.
 UNREPORTED = ("client_min_messages", "extra_float_digits", "exit_on_error")
 LOG_PREFIX = "pooled state: "
-CUSTOM_SETTINGS = "scalableapp.custom"  # lists the application's own settings, with hashes of their defaults, on a server connection
-# A scan for session state takes about a millisecond, so a busy connection scans only ten times a second. An idle connection saves up
-# its unused scans for at most SAVED_SECONDS.
+CUSTOM_SETTINGS = "scalableapp.custom"  # a setting that lists the application's custom settings, with hashes of their defaults
+# The scan for leftover session state (_SCAN) takes about a millisecond, so each connection is limited to one scan per SECONDS_PER_SCAN on
+# average. Unused scans accumulate for up to SAVED_SECONDS, which allows a burst of 30 / 0.1 = 300 scans.
 SECONDS_PER_SCAN, SAVED_SECONDS = 0.1, 30
 REPORTS_SEARCH_PATH = "current_setting('server_version_num')::int >= 180000"
 
-# Starting PL/pgSQL for an expression costs more than running a plain statement, so one query writes the statements.
+# Parts of a SELECT that returns the reset's statements as text, for EXECUTE. One SELECT is cheaper than several PL/pgSQL expressions.
 _PREPARED = "FROM pg_catalog.pg_prepared_statements WHERE from_sql"
 _DEALLOCATIONS = "string_agg(format('DEALLOCATE %I',name),';')"
 _RESET_ALL = "RESET ALL;SET LOCAL exit_on_error=1"
-# Tracked parameters that many clients set get their values back, or PgBouncer would need a further round trip before each transaction.
+# The settings that survive a reset. Many clients set the first three, and PgBouncer would need a round trip to restore them each time.
 _KEPT = ("application_name", "IntervalStyle", "TimeZone", CUSTOM_SETTINGS, "scalableapp.logged", "scalableapp.look_after")
-# Before 18, PostgreSQL does not report `search_path`, and PgBouncer would go on believing that a connection has the one of a client's
-# startup message. There, each reset closes a connection whose path it has changed.
+# Generates the SQL that keeps `search_path` across a reset. PostgreSQL before 18 does not tell PgBouncer when the path changes, so
+# PgBouncer would assume a wrong path. On those versions, the SQL instead closes the connection if RESET ALL has changed the path.
 _SEARCH_PATH = f"""CASE WHEN {REPORTS_SEARCH_PATH}
     THEN format('SELECT set_config(''search_path'', %L, false)', current_setting('search_path'))
     ELSE format('DO %L', format('BEGIN ASSERT current_setting(''search_path'') = %L, ''{LOG_PREFIX}SET search_path''; END',
                                 current_setting('search_path'))) END"""
-# If a notification arrives just before the reset's answer, PgBouncer hands the connection on, and the next client gets that answer for
-# its own query. So the reset closes a connection that listens, and that client gets an error instead.
+# The reset closes a server connection that has run LISTEN, and the client gets an error. Otherwise a notification could arrive during the
+# reset and make PgBouncer reuse the connection before the reset ends. The next client would then receive the reset's result.
 _LISTENS = "EXISTS(SELECT pg_listening_channels())"
 _CLOSE_LISTENER = f"CASE WHEN {_LISTENS} THEN format('DO %L;', 'BEGIN ASSERT false, ''{LOG_PREFIX}LISTEN''; END') END"
 _STATEMENTS = f"""format('%s;{_RESET_ALL};{"".join(f"SET {name}=%L;" for name in _KEPT)}%s%s', {_DEALLOCATIONS},
     {", ".join(f"coalesce(current_setting('{name}', true), '')" for name in _KEPT)}, {_CLOSE_LISTENER}, {_SEARCH_PATH})"""
 
-# Logs each kind of state once for each server connection. PostgreSQL lists neither the role nor custom settings in pg_settings.
+# Logs each kind of leftover session state once per connection. `role` and custom settings need extra queries, as pg_settings omits them.
 _SCAN = f"""DO $$DECLARE
     known text[] := string_to_array(current_setting('scalableapp.logged', true), ',');
     state text;
@@ -64,13 +65,13 @@ _WRITER = f"""SELECT CASE WHEN nullif(current_setting('scalableapp.look_after', 
     THEN {_STATEMENTS} ELSE current_setting('scalableapp.look') END {_PREPARED}"""
 ROLE_SETTINGS = [f"scalableapp.{name}={' '.join(text.split())}" for name, text in (("reset", _WRITER), ("look", _SCAN))]
 
-# The fallback for a primary that has not stored the reset's settings, as in another region that still runs 0.8. It reports nothing.
+# Generates a simpler reset if the primary lacks ROLE_SETTINGS, as when its region still runs operator 0.8. It logs no session state.
 _PLAIN_WRITER = (f"SELECT format('%s;{_RESET_ALL};SELECT 1/(current_setting(''search_path'')=%L AND NOT {_LISTENS})::int',{_DEALLOCATIONS},"
                  "current_setting('search_path'))FROM pg_prepared_statements WHERE from_sql")
 _REST = "RESET ROLE;CLOSE ALL;UNLISTEN*;DISCARD TEMP;DISCARD SEQUENCES;SELECT pg_advisory_unlock_all()"
 
-# The reset query of each mode. Any simple query also drops the unnamed statement, which PgBouncer does not track. In `Transaction` mode,
-# the named statements of the protocol stay, because PgBouncer shares them between its clients.
+# The reset query for each pool mode. Running it also drops the unnamed prepared statement, which PgBouncer does not track. In `Transaction`
+# mode, named statements prepared through the wire protocol stay, because PgBouncer shares them between its clients.
 QUERIES = {
     "Session": f"SET LOCAL exit_on_error=on;DO $$DECLARE p text:=current_setting('search_path');BEGIN {_RESET_ALL};"
                f"ASSERT p=current_setting('search_path') OR {REPORTS_SEARCH_PATH},'closing a pooled connection with another search_path';"

@@ -1,5 +1,5 @@
-"""Finds the cluster of each shard. A pooler reads the clusters' own records (shards/records.py), so it needs neither the operator nor the
-mover, and notices a move even without a notification."""
+"""Finds the cluster of each shard. A pooler polls the shard map that each cluster stores (shards/records.py), so it does not depend on the
+operator, and notices a move even without a notification."""
 import collections
 import concurrent.futures
 import contextlib
@@ -19,14 +19,14 @@ from ..shards.records import Record
 from . import pgbouncer
 
 POLL_SECONDS = 1
-UNSHARDED_POLL_SECONDS = 30  # the mover also says when the shards get their names
+UNSHARDED_POLL_SECONDS = 30  # the poll interval while there are no shards; poolers are notified when the first ones are created
 READ_SECONDS = 2
 
 logger = logging.getLogger("pooler")
 
 
 class Reader:
-    """Reads one cluster's records, and keeps its connection and its last answer."""
+    """Reads one database cluster's part of the shard map, and keeps the connection and the last answer."""
 
     def __init__(self, number: int, host: str) -> None:
         self._number, self._host = number, host
@@ -89,18 +89,19 @@ class Routes:
         return self.names_on(cluster) + ([pgbouncer.client_login()["dbname"]] if cluster == 0 else [])
 
     def _in_own_namespace(self, routing: dict[str, Any]) -> dict[str, Any]:
-        """Rewrites the hosts to this namespace, because the records in a region that follows name the primary region's hosts."""
+        """Returns `routing` with its host names moved to this pod's namespace. In a standby region, the shard map is replicated from the
+        primary region, and so names the hosts of that region."""
         if "hosts" not in routing or not os.path.isdir(os.path.join(paths.MOUNTS, "regions")):
             return routing
         domain = "".join(self._settings.write_host.partition(".")[1:])
         return {**routing, "hosts": records.hosts_in(routing, domain)}
 
     def _is_own(self, routing: dict[str, Any]) -> bool:
-        """Whether the routing is this application's. A restored cluster has the original's hosts until the mover replaces them."""
+        """Whether `routing` names this application's hosts. Right after a restore, it still names those of the backed-up application."""
         return bool(routing.get("hosts", {}).get("0", {}).get("write") == self._settings.write_host)
 
     def _merge(self) -> bool:
-        """Combines the clusters' answers into routes. Returns True if there is a new cluster to read."""
+        """Builds the routes from each cluster's part of the shard map. Returns True if the map names a new cluster, not yet read."""
         with self._lock:
             answers = (self._in_own_namespace(reader.routing or {}) for _, reader in sorted(self._readers.items()))
             routing = next(filter(self._is_own, answers), self.routing)
@@ -108,7 +109,8 @@ class Routes:
             new = hosts.keys() - self._readers.keys()
             if hosts:
                 self._readers = {number: self._readers.get(number) or Reader(number, host) for number, host in hosts.items()}
-            # A name keeps its route while two clusters' answers are from either side of a move.
+            # A shard that no cluster lists keeps its previous route. That can happen during a move, if the destination cluster was read
+            # before the move and the source cluster after it.
             located = {**self.located, **records.locate(record for reader in self._readers.values() for record in reader.records)}
             located = {name: record for name, record in located.items() if record.cluster in hosts}
             if (routing, located) != (self.routing, self.located):
@@ -136,7 +138,7 @@ class Routes:
                     logger.warning("cannot apply the shards' routes: %s", error)
                 except Exception:
                     logger.exception("cannot follow the shards")
-            if not self.is_known and self._settings.second_host:  # every cluster knows the others
+            if not self.is_known and self._settings.second_host:  # cluster 0 has not answered, so also read the map from cluster 1
                 self._readers.setdefault(1, Reader(1, self._settings.second_host))
             time.sleep(POLL_SECONDS)
 
@@ -146,7 +148,7 @@ class Routes:
         found = []
         for name, record in sorted(located.items()):
             size = routing.get("pools", {}).get(str(record.cluster))
-            if size is None:  # 0.8 stored no pools, and the operator has none until it knows where the shards are
+            if size is None:  # the operator sends no sizes until it knows where the shards are, and version 0.8 never does
                 room = routing["connections"] - (self._settings.pool_size if record.cluster == 0 else 0)
                 size = max(min(room // sharing[record.cluster], self._settings.pool_size), 1)
             verifier = None if number_of(name) is not None else routing["verifiers"].get(name, "")

@@ -1,5 +1,6 @@
-"""Tells the reset (reset.py) which custom settings to look for, such as the `app.tenant` of a row-level security policy. PostgreSQL has no
-list of the ones that a session has set, so the names come from the policies, defaults and functions that read them."""
+"""Finds the names of the application's custom settings, such as the `app.tenant` of a row-level security policy. PgBouncer's reset query
+(reset.py) needs them to report settings that a client has left behind. PostgreSQL does not list the custom settings of a session, so the
+names come from the policies, column defaults and functions that read them."""
 import logging
 import random
 import time
@@ -8,7 +9,8 @@ from . import freshness, pgbouncer, reset
 
 POLL_SECONDS = 10
 MOST_NAMES = 20
-# The setting stays on the connection that runs this query, which is the one that PgBouncer uses most. pg_get_expr locks the table.
+# Finds the names of the custom settings, and stores them in the session that runs the query. Only that one server connection gets them, but
+# it is the one that PgBouncer uses most. The lock timeout is needed because pg_get_expr locks the table whose expression it prints.
 QUERY = rf"""SET LOCAL lock_timeout = 50;
 SELECT set_config('{reset.CUSTOM_SETTINGS}',
                   coalesce(json_object_agg(name, hashtext(coalesce(current_setting(name, true), '')))::text, ''), false) FROM (
@@ -25,7 +27,7 @@ logger = logging.getLogger("pooler")
 
 
 def poll() -> None:
-    """Uses an idle server connection, so that it opens none and does not queue with the clients."""
+    """Runs QUERY in a pool that has an idle server connection, so that it opens no connection and does not queue with the clients."""
     if idle := [server["database"] for server in pgbouncer.show("SERVERS") if server["state"] in ("idle", "used")]:
         freshness.ask(random.choice(idle), QUERY)
 

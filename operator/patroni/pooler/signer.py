@@ -1,5 +1,5 @@
-"""python3 -m pooler.signer NAME...: the sidecar that signs and renews a pooler's certificate. PgBouncer faces the application's
-network, so it gets neither the CA's key nor a certificate that is valid for a client."""
+"""python3 -m pooler.signer NAME...: the sidecar that signs and renews PgBouncer's server certificate. PgBouncer is exposed to the
+application's network, so its container gets neither the CA's key nor a certificate that could log in as a client."""
 import os
 import sys
 import time

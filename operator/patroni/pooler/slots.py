@@ -1,5 +1,6 @@
-"""Notices that PgBouncer has no connection left for a client. That can fail the one web pod that came last, which the load balancers
-must not take for a broken pod. It also notices when that is near, for a warning."""
+"""Reports when PgBouncer is full (has no connection left for a client) or nearly full. While it is full, older web pods keep their
+connections, and only the newest may fail. The operator then pauses outlier detection, with which the load balancers would eject that
+pod."""
 import time
 from typing import Any
 
@@ -8,7 +9,7 @@ from . import pgbouncer
 POLL_SECONDS = 1
 REPORT_SECONDS = 60
 NEARLY_FULL = 0.8
-ABANDONED_SECONDS = 2  # no query of this pod waits longer for its answer
+ABANDONED_SECONDS = 2  # this pod's own queries through PgBouncer have timed out by then
 
 
 class Slots:
@@ -26,14 +27,15 @@ class Slots:
 
     @staticmethod
     def _waiting() -> list[dict[str, Any]]:
-        """The clients that have waited a second for a busy pool. In a pause or a failover, a pool has no active server connection."""
+        """Returns the clients that have waited at least a second for a busy pool. A wait during a pause or a failover does not count,
+        because the pool then has no active server connection."""
         busy = {pool["database"] for pool in pgbouncer.show("POOLS") if pool["maxwait"] and pool["sv_active"]}
         clients = pgbouncer.show("CLIENTS") if busy else []
         return [one for one in clients if one["database"] in busy and one["state"] == "waiting" and one["wait"]]
 
     @staticmethod
     def _remove_abandoned(waiting: list[dict[str, Any]]) -> None:
-        """Removes this pod's abandoned queries. PgBouncer would not notice that they have left, and keep their slots for two minutes."""
+        """Disconnects this pod's own timed-out queries. PgBouncer would otherwise count them as waiting clients for two more minutes."""
         for one in waiting:
             if one["addr"] == "unix" and one["wait"] >= ABANDONED_SECONDS:
                 pgbouncer.admin(f"KILL_CLIENT {one['id']}", 1)

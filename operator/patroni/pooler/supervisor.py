@@ -1,4 +1,4 @@
-"""Runs PgBouncer, and replaces a process that hangs. That is quicker than a liveness probe, and has no back-off."""
+"""Runs PgBouncer, and restarts it if it hangs. That is quicker than a restart by a liveness probe, and avoids CrashLoopBackOff."""
 import logging
 import os
 import signal
@@ -8,7 +8,7 @@ import time
 from .. import paths
 from . import pgbouncer
 
-# Checks are counted instead of seconds, so that a pause of the whole pod is not held against PgBouncer.
+# A hang is measured in failed checks and not in seconds, so that a freeze of the whole pod does not count as a hang of PgBouncer.
 CHECK_SECONDS = 1
 CHECKS_UNTIL_HUNG, CHECKS_UNTIL_KILLED = 3, 7
 REPORT_SECONDS = 600
@@ -17,7 +17,8 @@ logger = logging.getLogger("pooler")
 
 
 def context_switches(pid: int) -> str | None:
-    """Returns the context switch counts, or None while the process is runnable. An idle PgBouncer wakes up three times a second."""
+    """Returns the context switch counts, or None if the process is runnable. Unchanged counts suggest a hang, because even an idle
+    PgBouncer wakes up three times a second."""
     try:
         with open(f"/proc/{pid}/status", encoding="utf-8") as file:
             lines = file.readlines()
@@ -45,20 +46,21 @@ class Supervisor:
         return time.monotonic() < self._report_until
 
     def stop(self) -> None:
-        """On SIGINT PgBouncer lets open transactions finish, and starts no new ones."""
+        """Stops PgBouncer with SIGINT, on which it lets open transactions finish and starts no new ones."""
         self._is_stopping = True
         self._process.send_signal(signal.SIGINT)
 
     def _check(self, switches_before: str | None) -> None:
         deadline = time.monotonic() + CHECK_SECONDS
-        # PgBouncer is queried only after a failed check. One that is short of CPU may not answer in time, although it does run.
+        # A check passes if PgBouncer has used the CPU during it. If the previous check failed, a reply to a test query also passes. The
+        # query alone would not do, because a healthy PgBouncer that is short of CPU may reply too late.
         answers = self._failed_checks > 0 and pgbouncer.admin("SHOW VERSION", CHECK_SECONDS)
         time.sleep(max(deadline - time.monotonic(), 0))
         has_run = switches_before is None or context_switches(self._process.pid) != switches_before
         self._failed_checks = 0 if answers or has_run else self._failed_checks + 1
 
     def run(self) -> int:
-        """Returns the exit code of a PgBouncer that ends by itself or was asked to."""
+        """Supervises PgBouncer until it exits, and returns its exit code. A process that was killed for hanging is restarted instead."""
         while True:
             if (code := self._process.poll()) is not None:
                 if self._is_stopping or self._killed is not self._process:

@@ -1,8 +1,11 @@
-"""Decides what a region does next. Two regions cannot tell a dead peer from a cut link, so only a person's higher term moves the
-primary, and every step needs evidence from the other region unless that person forces it. Pure functions.
+"""Decides whether this region's database accepts writes or replicates from the other region. A region cannot tell whether the other one is
+down or only cut off. So the primary region changes only when a user raises the term, a counter in the manifest. Unless the user forces the
+change, each step also needs the other region's confirmation.
 
-With shards, each cluster follows its twin. Only cluster 0 begins a term, and the others adopt it. A handover has two barriers: no
-cluster stops until all are `prepared`, and none is promoted until all are `complete`. So one region always has every write."""
+A sharded database has several numbered PostgreSQL clusters per region. Each replicates with its twin, the other region's cluster of the
+same number. Cluster 0 begins a new term, and the others adopt it. In a handover (a planned switch), the old primary region keeps writing
+until all its clusters are ready to stop (`prepared`). The new one is promoted once all its clusters have their twin's last WAL
+(`complete`), so no write is lost."""
 from collections.abc import Mapping
 from dataclasses import replace
 from typing import NamedTuple
@@ -10,10 +13,10 @@ from typing import NamedTuple
 from .state import Claim, Mode, Server
 from .view import Problem, View
 
-IN_SYNC_SECONDS = 20  # longer than a failover inside a region
-HANDOVER_LAG_SECONDS = 5  # writes stop until the standby has caught up
-# A failover inside the primary region may discard WAL that the standby region has already received. The standby region rewinds up
-# to this many bytes automatically. A larger divergence fences it, because the rewind could delete committed transactions.
+IN_SYNC_SECONDS = 20  # the largest lag that counts as in sync; a failover inside a region takes less time than this
+HANDOVER_LAG_SECONDS = 5  # the largest lag at which a handover starts, because writes stop until the standby has caught up
+# A failover inside the primary region may discard WAL that the standby region has already received. The standby region rewinds up to this
+# many bytes automatically. Beyond that it stops replicating (is Fenced), because a rewind could delete committed transactions.
 HARMLESS_REWIND_BYTES = 16 << 20
 LED_LATELY_SECONDS = 30
 
@@ -45,7 +48,8 @@ def take_over(view: View, claim: Claim) -> Step:
 
 
 def first_claim(view: View) -> Claim | None:
-    """Returns the first claim for data that begins in this region, or None unless this is the primary region."""
+    """Returns the Claim (the record of which region is the primary) with which a database created here starts. Returns None in the standby
+    region. The additional clusters of a sharded database also get None until cluster 0 accepts writes."""
     wish, first = view.wish, view.leading_first
     if wish.cluster:
         return first and Claim(wish.name, wish.name, first.term, alone=True, forced=first.forced)
@@ -53,7 +57,8 @@ def first_claim(view: View) -> Claim | None:
 
 
 def may_initialize(view: View) -> bool:
-    """Whether this region may run initdb. One that is rebuilt from an old manifest must not start an empty database beside the real one."""
+    """Whether this region may run initdb. Only the primary region may, and only while the other region is unreachable. A reachable region
+    already has a database, so initdb would create a second, empty one. That could happen if this region is rebuilt from an old manifest."""
     return first_claim(view) is not None and isinstance(view.answer, Problem) and view.answer.reason == "PeerUnreachable"
 
 
@@ -72,7 +77,7 @@ def without_data(view: View) -> Step:
 
 def without_claim(view: View) -> Step:
     wish = view.wish
-    if (claim := first_claim(view)) or wish.primary == wish.name:  # a further cluster waits for cluster 0
+    if (claim := first_claim(view)) or wish.primary == wish.name:  # if claim is None here, this cluster waits for cluster 0
         return Step(claim, view.mode)
     return Step(None, view.mode, Problem("ForeignData", f"this region has a database of its own, which {wish.primary} may not overwrite"))
 
@@ -111,7 +116,8 @@ def while_writing(view: View, claim: Claim) -> Step:
             return take_over(view, claim)
         if not wish.peer or view.all_twins_are_standbys:
             return Step(replace(in_term(claim, wish.name, wish.term), alone=claim.alone), view.mode)
-        # This region may be back from an outage, and its term would fence the one with the newer data.
+        # The manifest's new term is not adopted yet. The other region may have taken over while this one was down, and a higher term here
+        # would demote it.
         return Step(claim, view.mode, Problem("HandoverRefused", f"term {wish.term} needs {wish.peer} to confirm that it has not led"))
     if theirs and theirs.term == claim.term and theirs.primary != claim.primary:
         return Step(claim, view.mode, Problem("TwoPrimaries", f"both regions claim term {claim.term}"))
@@ -125,7 +131,7 @@ def while_writing(view: View, claim: Claim) -> Step:
 
 
 def all_are_complete(view: View, term: int, theirs: Claim) -> bool:
-    """Whether all siblings have their twins' WAL for this term. A cluster added during the handover has no twin to wait for."""
+    """Whether this region's other clusters have all WAL from the old primary region. Clusters added during the handover are skipped."""
     return all(one.claim and one.claim.term == term and (one.claim.complete == term or one.mode is Mode.WRITES)
                for number, one in view.siblings.items() if one.has_data and number in theirs.clusters)
 
@@ -139,7 +145,9 @@ def before_promotion(view: View, claim: Claim, own: Server) -> Step:
     if stopped and own.position >= (theirs.end or 0) and not view.peer_bytes:
         if all_are_complete(view, claim.term, theirs):
             return Step(claim, Mode.WRITES)
-        # A sibling whose twin answers is about to get its WAL, unless a person has given up on this handover.
+        # This cluster has all WAL from the old primary region, but other clusters here do not yet. They normally get it soon, so even a
+        # forced failover waits for them. It stops waiting if a user raises the term again, or if a cluster of the old region is unreachable
+        # or not a standby.
         if forced and (wish.term > claim.term or not view.all_twins_are_standbys):
             return take_over(view, claim)
         return Step(replace(claim, complete=claim.term), view.mode)
@@ -152,7 +160,7 @@ def asked_to_lead(view: View, claim: Claim) -> Step | Problem:
     wish = view.wish
     if view.is_forced and not view.any_twin_writes and not view.all_twins_are_standbys:
         return take_over(view, claim)
-    # A handover is taken back before the other region has led.
+    # The user has cancelled a handover before the other region took writes, so this region can become the primary again.
     if view.mode is Mode.DETACHED and view.all_twins_are_standbys and not view.peer_bytes:
         return Step(replace(in_term(claim, wish.name, wish.term, jobs=claim.jobs), takeover=claim.takeover), view.mode)
     if view.is_forced:
@@ -163,7 +171,8 @@ def asked_to_lead(view: View, claim: Claim) -> Step | Problem:
 
 
 def needs_other_twins(view: View) -> bool:
-    """Whether the siblings' twins must be asked: only for a force, a handover that is taken back, or the primary region's new term."""
+    """Whether cluster 0 must query all clusters of the other region, and not only its twin (cluster 0 there). That is needed only for a
+    forced failover, a cancelled handover, or a new term in the primary region."""
     wish, claim = view.wish, view.claim
     if wish.cluster or claim is None or wish.primary != wish.name:
         return False
@@ -220,7 +229,8 @@ def decide(view: View) -> Step:
 
 
 def promotion_refusal(view: View, seconds_without_primary: float) -> str:
-    """Returns why the member must not be promoted, or an empty string. This also covers a region that returns with old settings."""
+    """Returns why this PostgreSQL server must not be promoted, or "" if it may be. After an outage of this whole region, the other one may
+    have taken over unnoticed, so it must first confirm that it is still a standby."""
     claim, peer, theirs = view.claim, view.kin, view.kin and view.kin.claim
     if claim is None or not view.wish.peer:
         return ""

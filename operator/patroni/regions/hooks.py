@@ -1,5 +1,7 @@
-"""Changes to Patroni that a second region needs. Without them, a region that returns becomes a second primary, a standby with the
-name of a local member confirms its synchronous commits, and a region rewinds to whatever answers at the other's address."""
+"""Patches Patroni for a database in two regions. The patches prevent three faults:
+- A region that returns after an outage becomes a second primary.
+- A standby in the other region counts as the local synchronous standby, because both have the same name.
+- pg_rewind trusts any server at the other region's address."""
 import logging
 import os
 import threading
@@ -25,7 +27,7 @@ def use_shared_passwords() -> None:
 
 
 def is_other_region(source: Any) -> bool:
-    """Whether the source is the other region. Patroni also wraps a local leader as a RemoteMember, but under that member's name."""
+    """Whether the replication source is in the other region. Its class does not tell: a local leader can be a RemoteMember too."""
     return source is not None and str(source.name).startswith("remote_member:")
 
 
@@ -44,7 +46,7 @@ def secure_link(remote_class: Any, config_class: Any) -> None:
 
 def guard_rewind(rewind_class: Any, member: Member, data: str) -> None:
     def check_if_allowed(check: Method, rewind: Any, source: Any) -> None:
-        """Runs Patroni's rewind check only if a rewind is safe. Without a result, Patroni asks again in its next cycle."""
+        """Runs Patroni's rewind check only if a rewind is safe. If the check is skipped, Patroni tries again in its next cycle."""
         if is_other_region(source):
             view = member.view
             if not view or not view.peer or not view.claim or view.peer.standby:
@@ -58,14 +60,15 @@ def guard_rewind(rewind_class: Any, member: Member, data: str) -> None:
                 return
             if lost and view.wish.discard_term != view.claim.term and (
                     lost > decision.HARMLESS_REWIND_BYTES or not diverged_wal.has_room(os.path.dirname(data), lost)):
-                return  # this member may have commits that exist nowhere else, and their WAL could not be saved
+                return  # the rewind could destroy the only copy of commits: it discards too much WAL, or WAL that there is no room to save
         check(rewind, source)
 
     patch(rewind_class, "_check_timeline_and_lsn", check_if_allowed)
 
 
 def keep_lock_in_handover(ha_class: Any) -> None:
-    """Keeps the lock during a handover. Without a WAL archive, Patroni would pass it to a standby, whose WAL may end earlier."""
+    """Makes the leader keep its lock while the primary role moves to the other region. If there is no WAL archive, Patroni would otherwise
+    pass the lock to a local standby, which may lack the last WAL."""
     def unless_handing_over(is_possible: Method, ha: Any, *arguments: Any, **options: Any) -> bool:
         return ha._async_executor.scheduled_action != "demoting to a standby cluster" and bool(is_possible(ha, *arguments, **options))
 
@@ -93,7 +96,8 @@ def guard_bootstrap(ha_class: Any, member: Member) -> None:
         if view is None or step is None:
             return "asking the other region"
         follows = ha.is_standby_cluster() and view.mode is Mode.FOLLOWS and view.peer and not view.peer.standby and not step.problem
-        if ha.cluster.initialize and follows and view.system:  # Patroni would wait for a leader with data
+        # This region has lost its data, so copy it from the other region. Patroni alone would wait for a local leader with the data.
+        if ha.cluster.initialize and follows and view.system:
             return copy_from_peer(ha, member) or "copying the database from the other region"
         if ha.cluster.initialize is not None or follows or (view.mode is Mode.WRITES and decision.may_initialize(view)):
             return bootstrap(ha)
@@ -117,11 +121,12 @@ def needs_copy(ha: Any, member: Member) -> bool:
 
 
 def copy_if_needed(ha: Any, member: Member) -> bool:
-    """Copies the data again if needed: the leader from the other region, and the others from the leader once it follows again."""
+    """Starts a new copy of the database if this member cannot replicate any more, and returns whether it did. The leader copies from the
+    other region. Other members copy from the leader once it is in sync."""
     if ha.cluster is None or ha.cluster.is_unlocked() or not needs_copy(ha, member):
         return False
     if ha.is_leader():
-        # Patroni learns the other region's address only in its next cycle, and a copy without it fails at once.
+        # Copying fails at once without the other region's address, which Patroni may learn only in its next cycle.
         return bool(ha.get_remote_member().conn_url) and not copy_from_peer(ha, member)
     of_leader = contract.parse(contract.Tags, ha.cluster.leader.member.tags).region
     return bool(of_leader and of_leader.in_sync) and not ha.reinitialize(from_leader=True)
@@ -140,14 +145,14 @@ def run(ha: Any, member: Member) -> None:
             logger.debug("regions: %r", error)
         except Exception:
             logger.exception("could not follow the other region")
-        # A standby that has just become the leader must not sleep on.
+        # The sleep ends early when this member gains or loses the leader lock.
         led, until = ha.is_leader(), time.monotonic() + pause
         while time.monotonic() < until and ha.is_leader() == led:
             time.sleep(0.1)
 
 
 def fence(postgresql_class: Any, ha_class: Any, member: Member) -> None:
-    """Checks each promotion. Patroni promotes a server only if `_pre_promote` returns True."""
+    """Makes Patroni call `member.may_promote` before each promotion, and cancel the promotion if that refuses or fails."""
     own_ha: Any = None
 
     def remember(ha: Any) -> None:

@@ -1,5 +1,5 @@
-"""How far the standby region is behind, by the positions of both regions. A standby that cannot follow looks healthy to Patroni,
-which compares it only with its own leader."""
+"""Measures how far the standby region is behind, by comparing the WAL positions of both regions. Patroni cannot tell, because it compares a
+member only with the leader in the same region."""
 import collections
 import math
 import time
@@ -15,7 +15,7 @@ MOST_SAMPLES = 3600
 class Lag:
     def __init__(self, now: float) -> None:
         self._began = now
-        self._samples: collections.deque[tuple[float, int]] = collections.deque()  # positions that the standby has yet to reach
+        self._samples: collections.deque[tuple[float, int]] = collections.deque()  # (time, primary's WAL position) not yet replicated
         self._caught_up: float | None = None
         self._behind_bytes: int | None = None
         self._measured = now
@@ -46,7 +46,8 @@ class Lag:
         return Problem("RegionBehind", f"{standby} has not caught up for over {IN_SYNC_SECONDS} s")
 
     def tag(self, now: float) -> contract.RegionTag:
-        """Returns the lag as a tag. The bytes are exact only at rest, because an annotation must not change with every write."""
+        """Returns the lag as a Patroni tag, which Patroni stores in a pod annotation. While the lag is being measured, its bytes are
+        rounded down to a power of two, so that not every database write changes the annotation."""
         if self.in_sync(now):
             return contract.RegionTag(in_sync=True, behind_bytes=0)
         behind = self._behind_bytes

@@ -1,6 +1,9 @@
-"""python3 -m regions.ledger create|write|finish TABLE [REGION SECONDS] [HOST...]: the writes of `kubectl scalableapp region drill`.
-It connects as the application does, to `app` on cluster 0 and on each HOST. `write` prints each acknowledgement at once, and ends when
-`finish` drops the tables. The clusters take turns in the numbers of the records."""
+"""Writes the numbered test rows of `kubectl scalableapp region drill`. A committed row that is missing after the switch of regions is lost.
+
+Usage: python3 -m regions.ledger create|write|finish TABLE [REGION SECONDS] [HOST...]
+`create` creates TABLE. `write` inserts rows (REGION, number) for SECONDS, and prints each number once it is committed. `finish` prints the
+rows and drops TABLE, which also ends `write`. Each command logs in as the application to the database `app` of PostgreSQL cluster 0, and of
+each further cluster given as a HOST. The clusters use different numbers: with two clusters, the even and the odd ones."""
 import concurrent.futures
 import contextlib
 import itertools
@@ -33,7 +36,7 @@ def write(table: str, region: int, seconds: float, host: str | None, numbers: It
         try:
             connection = connection or connect(host)
             cursor = connection.cursor()
-            # This is checked first, because each refused INSERT would be an error in the standby's log.
+            # Checks first that the server takes writes, because each refused INSERT would be an error in the standby's log.
             exists, writable = sql.rows(cursor, "SELECT to_regclass(%s) IS NOT NULL, NOT pg_is_in_recovery()", table)[0]
             if has_seen_table and not exists:
                 return
@@ -41,7 +44,7 @@ def write(table: str, region: int, seconds: float, host: str | None, numbers: It
             if writable:
                 sql.run(cursor, f"INSERT INTO {{}} VALUES ({region}, {number})", table)
                 line = json.dumps({"acknowledged": number, "at": int(time.monotonic() * 1000)}) + "\n"
-                os.write(sys.stdout.fileno(), line.encode())  # in one piece, because each cluster has a thread
+                os.write(sys.stdout.fileno(), line.encode())  # a single write, so that the threads' lines do not mix
         except psycopg2.Error:
             if connection:
                 connection.close()

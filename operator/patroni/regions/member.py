@@ -1,5 +1,5 @@
-"""A member's part in regions: it watches the other region, and stores each decision in Patroni's dynamic configuration. This runs
-in the members and not in the operator, so that a region which returns is fenced even if its operator does not."""
+"""Runs in each PostgreSQL pod of a two-region application. It watches the other region, decides whether this region may write, and stores
+that in Patroni's configuration. This needs no operator, so a region that returns after a failover stays read-only even without one."""
 import contextlib
 import dataclasses
 import json
@@ -18,11 +18,12 @@ from .state import Mode
 from .view import UPGRADE_PENDING, Problem, View
 
 LEADER_SECONDS, HANDOVER_SECONDS, STANDBY_SECONDS = 1, 0.2, 5
-SIBLINGS_SECONDS = 3  # how often siblings are read outside a handover
-EXPECT_HANDOVER_SECONDS = 90  # the primary region may drain for a minute
+SIBLINGS_SECONDS = 3  # how often this region's other clusters are read outside a handover
+# How long to poll quickly after the spec names a new primary region. The handover first waits for jobs, which may take a minute to end.
+EXPECT_HANDOVER_SECONDS = 90
 NOTE_EVERY_SECONDS = 5
 RELOAD_AFTER_SECONDS = 2
-TRUST_SILENCE_SECONDS = 7  # a promotion does not wait for another timeout
+TRUST_SILENCE_SECONDS = 7  # for this long after a query of the other region has failed, may_promote() does not repeat the query
 
 logger = logging.getLogger(__name__)
 
@@ -35,7 +36,7 @@ class Member:
         self.refusal = ""  # why the last promotion was refused
         self.copying = False
         self.flush = takeover.FlushHold()
-        self._note = os.path.join(volume, "region-had-primary")  # its modification time outlives a restart
+        self._note = os.path.join(volume, "region-had-primary")  # a file whose mtime is when this region last had a primary
         self._checks = checks
         self._major = 0
         self._answer: state.Server | Problem = Problem("PeerUnreachable", "")
@@ -47,7 +48,7 @@ class Member:
         self._hold_poolers = hold_poolers
         self._siblings = siblings.Siblings()
         self._is_changing = False
-        self._asked = (0, 0.0)  # the manifest's term, and when it was first seen
+        self._asked = (0, 0.0)  # the spec's term (the counter of primary region changes), and when it was first seen
 
     def _look(self, ha: Any, cluster: Any, config: dict[str, Any], wish: state.Wish, fresh: bool) -> View:
         self._major = self._major or int(programs.major_version())
@@ -65,7 +66,8 @@ class Member:
             return math.inf
 
     def _note_primary(self, ha: Any, mode: Mode) -> None:
-        """Records when this region last had a primary. It asks PostgreSQL, as after a power cut the lock still names the old primary."""
+        """Touches the file `_note` while this region has a primary. It queries PostgreSQL, because Patroni's leader lock can still name a
+        primary that a power cut has stopped."""
         server = ha.state_handler
         if mode is not Mode.WRITES:
             self.refusal = ""
@@ -97,7 +99,7 @@ class Member:
     def _measure(self, view: View, now: float) -> View:
         subject = (view.claim and view.claim.term, view.mode, view.own is not None)
         if subject != self._lag_of:
-            # A follower that learns of a handover is as far behind as before.
+            # Restart the lag measurement. A standby region keeps it if only the term (the count of primary region changes) is new.
             if subject[1:] != self._lag_of[1:] or view.mode is not Mode.FOLLOWS:
                 self._lag, self._release = lag.Lag(now), ""
             self._lag_of = subject
@@ -108,7 +110,8 @@ class Member:
         return dataclasses.replace(view, lag_seconds=self._lag.seconds(now))
 
     def _with_news(self, view: View, step: decision.Step) -> decision.Step:
-        """Adds to the step's claim what the other region needs to know besides the term."""
+        """Fills in the step's claim, which is the record of this region's role that the other region reads. It adds PostgreSQL limits such
+        as max_connections, the application's releases, and any reason why this region must not serve reads or take over."""
         if step.claim is None or (view.own is None and step.claim == view.claim):
             return step
         wish, reason = view.wish, problem.reason if (problem := view.problem or step.problem) else ""
@@ -121,7 +124,8 @@ class Member:
             claim = dataclasses.replace(claim, unfit=f"its {low.message.partition(' is ')[0]} is lower")
         elif step.mode is Mode.FOLLOWS and self._checks.tags().login == "LoginFailed":
             claim = dataclasses.replace(claim, unfit="its Secrets have other passwords")
-        # The other region streams only after it has acknowledged the term, so its stream is proof even if this member cannot ask it.
+        # `alone` means that the other region has not acknowledged this term. That region streams only after acknowledging it, so an active
+        # replication slot clears the flag.
         if claim.alone and view.wish.peer and view.own and not view.own.standby:
             with sql.superuser() as cursor:
                 claim = dataclasses.replace(claim, alone=not sql.rows(
@@ -129,21 +133,23 @@ class Member:
         return step._replace(claim=claim)
 
     def _store(self, ha: Any, cluster: Any, config: dict[str, Any], view: View, step: decision.Step) -> bool:
-        """Stores the step, and returns whether the configuration had to change. The write fails if that has changed since the decision."""
+        """Writes `step` to Patroni's configuration, unless another writer has changed that since it was read. Returns False if there was
+        nothing to write."""
         wanted = state.configured(config, view.wish, step.claim, step.mode) if step.claim else config
         if wanted == config:
             return False
         prepares = step.claim and view.claim and step.claim.prepared > view.claim.prepared
         if view.mode is Mode.WRITES and (step.mode is Mode.DETACHED or prepares) and view.own and view.peer and view.peer.standby:
             with sql.superuser() as cursor:
-                cursor.execute("CHECKPOINT")  # or the shutdown would write it while clients wait
+                cursor.execute("CHECKPOINT")  # done now, so that the coming shutdown has little to write while clients wait
         if ha.dcs.set_config_value(json.dumps(wanted, separators=(",", ":")), cluster.config.version if cluster.config else None):
             logger.info("region: %s as %s", step.mode.name, step.claim)
             ha.wakeup()
         return True
 
     def _reload_if_unpublished(self, ha: Any, view: View, now: float) -> None:
-        """Reloads if the claim is not in effect. Patroni drops a change while PostgreSQL starts, and the other region waits for it."""
+        """Reloads PostgreSQL if it shows an outdated claim (the record of this region's role). The other region reads the claim from a
+        PostgreSQL parameter, and Patroni drops parameter changes while the server starts."""
         if view.own is None or view.own.claim == view.claim:
             self._published = now
         elif now - self._published > RELOAD_AFTER_SECONDS:
@@ -162,7 +168,7 @@ class Member:
         wish, claim, problem = view.wish, step.claim, step.problem
         writes = step.mode is Mode.WRITES and bool(view.system)
         if problem and problem.reason == "PeerUnreachable" and self._lag.in_sync(now):
-            problem = None  # probably a failover inside the other region
+            problem = None  # a short silence is not reported, as it is probably a failover inside the other region
         if writes and self.refusal and not (view.own and not view.own.standby):
             name, writes, problem = "Fenced", False, Problem("PromotionRefused", self.refusal)
         elif writes and self.flush.holds():
@@ -181,7 +187,8 @@ class Member:
         else:
             problem = problem or self._lag.problem(now, wish.name)
             name = "Following" if self._lag.in_sync(now) or (problem and problem.reason == "CatchingUp") else "CannotFollow"
-        # The takeover is reported only after the promotion, or reads of data that is not replayed yet could fill the cache again.
+        # `takeover` tells the operator that this region has become the primary, and the operator then empties the stale Redis. Report it
+        # only after PostgreSQL's promotion. Before that, the application could refill Redis with outdated rows.
         took_over = claim.takeover if claim and step.mode is Mode.WRITES and view.own and not view.own.standby else 0
         kin = view.kin
         was_replaced = kin and not kin.standby and kin.claim and view.system in kin.claim.replaced and step.mode is Mode.FOLLOWS
@@ -194,8 +201,9 @@ class Member:
             peer_releases=kin.claim.releases if kin and kin.claim else None, peer_major=kin.major if kin and was_replaced else None)
 
     def _hold_clients_if_forced(self, ha: Any, view: View, step: decision.Step) -> None:
-        """Holds the poolers' clients from before a forced step is stored through the promotion. The mover ends the hold
-        (shards/failover.py)."""
+        """Makes the poolers pause their clients before a sharded database is promoted in a forced region failover. Such a failover loses
+        the last writes, so the record of which cluster has which shard may be wrong. The pause ends when shards/failover.py has repaired
+        it."""
         is_due = view.wish.cluster == 0 and view.siblings and step.mode is Mode.WRITES and view.own and view.own.standby
         if is_due and step.claim and step.claim.forced == step.claim.term:
             self._hold_poolers(ha, step.claim.forced)
@@ -207,7 +215,7 @@ class Member:
         return step.claim is not None and view.wish.term > step.claim.term and (is_recent or (view.wish.drained and not step.problem))
 
     def follow(self, ha: Any) -> float:
-        """Returns the seconds until the next call."""
+        """Queries the other region, then decides and stores this region's next step. Returns the seconds until the next call."""
         known = ha.patroni.config.dynamic_configuration
         wish = state.wish_in(known)
         if wish is None:
@@ -234,7 +242,7 @@ class Member:
             self._follow_release(view)
             before, self.tag = self.tag, self._describe(view, step, now)
             if (before.takeover, before.writable) != (self.tag.takeover, self.tag.writable):
-                ha.wakeup()  # publishes the tag, for which the flush and the workers wait
+                ha.wakeup()  # publishes `self.tag` at once, so that the operator can flush Redis and start the workers
         is_mixed = any(one.has_data and one.mode is not step.mode for one in view.siblings.values())
         self._is_changing = (self._expects_handover(view, step, now) or changed or self.tag.state == "HandingOver" or
                              (is_mixed and step.mode is Mode.WRITES))

@@ -1,4 +1,4 @@
-"""Which releases have been migrated. The row is written after the migration, so a standby that sees it has replayed the schema."""
+"""Records in a table each release whose migration has finished. A standby that sees a release's row also has that release's schema."""
 from .. import sql
 
 

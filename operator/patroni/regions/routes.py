@@ -1,5 +1,5 @@
-"""The load balancers' health checks: they forward to the other region what no member takes here. They ask only cluster 0, which
-answers for all clusters."""
+"""The health checks that tell the load balancers whether this region takes reads and writes. If not, the load balancers forward requests to
+the other region. A sharded database has several PostgreSQL clusters: only cluster 0 is checked, and it answers for all."""
 from collections.abc import Callable
 from typing import Any
 
@@ -36,6 +36,6 @@ def serve(api_class: Any, member: Member) -> None:
     route("writes", lambda clusters: not member.refusal and writes(clusters))
     route("reads", lambda clusters: not member.refusal and reads(clusters))
     route("fenced", lambda clusters: member.tag.state == "Fenced" or any(one.claim and one.claim.stale == "Fenced" for one in clusters))
-    route("alone", lambda _: member.tag.peer_writes is False)  # only the leader has a tag
+    route("alone", lambda _: member.tag.peer_writes is False)  # the other region takes no writes; only the leader knows that
     route("flushing", lambda _: member.flush.holds())
     route("testing", lambda _: "?" in (member.tag.peer_releases or ""))

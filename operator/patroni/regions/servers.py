@@ -1,5 +1,5 @@
-"""Asks a server for its position and its region's claim. A replication connection answers both, and works when the application
-has used up max_connections."""
+"""Asks a server for its WAL position and for which region it considers the primary. It uses a replication connection, which works even when
+the application has used up max_connections."""
 import concurrent.futures
 import contextlib
 import dataclasses
@@ -17,7 +17,7 @@ from . import state
 from .view import Problem
 
 SECONDS = 3
-# With channel binding, the shared password also proves the server's identity. The regions share no CA and renew no certificate.
+# With SCRAM channel binding, the shared password also proves the server's identity, so the regions need no shared CA or certificate.
 TO_PEER = {"sslmode": "require", "channel_binding": "require"}
 
 
@@ -62,7 +62,8 @@ def ask_own() -> state.Server | None:
 
 
 def ask_peer(wish: state.Wish) -> state.Server | Problem:
-    """Queries the other region. A problem never quotes an error, whose changing addresses would keep changing the status."""
+    """Returns the state of the other region's server, or a Problem for the application's status. The Problem omits libpq's message, because
+    the addresses in it vary, which would keep changing the status."""
     silent = Problem("PeerUnreachable", f"{wish.peer} does not answer at {wish.host}:{wish.port}")
     if not wish.peer:
         return silent
@@ -79,7 +80,8 @@ def ask_peer(wish: state.Wish) -> state.Server | Problem:
 
 
 def ask_other_twins(wish: state.Wish) -> list[state.Server | None]:
-    """Queries the twins of this cluster's siblings. An entry is None if the server does not answer as the other region."""
+    """For each other cluster of a sharded database, returns the state of its counterpart ("twin") in the other region. An entry is None if
+    the query fails or reaches the wrong region."""
     links = [dataclasses.replace(wish, host=one.host, port=one.port) for one in (wish.siblings or {}).values()]
     with concurrent.futures.ThreadPoolExecutor(max(len(links), 1)) as pool:
         return [one if isinstance(one, state.Server) and one.claim and one.claim.name == wish.peer else None

@@ -1,5 +1,6 @@
-"""Reads what the other clusters of this region have decided, from Patroni's Endpoints objects. Their servers could not answer while
-they restart, which every handover makes them do, and have too few WAL senders to answer all clusters at once."""
+"""Reads how far this region's other database clusters are in a handover, which moves the writes to the other region. The state comes from
+Patroni's Endpoints objects. The PostgreSQL servers are not queried, because every handover restarts them, and because they have too few WAL
+senders to answer all clusters at once."""
 import json
 import logging
 import math
@@ -11,7 +12,7 @@ from . import state
 
 SCOPE_LABEL = "scalableapp.dev/patroni"
 REQUEST_SECONDS = 2
-UNREAD = state.Sibling(None, state.Mode.WRITES)  # the state of a sibling that was not read yet; it passes no barrier
+UNREAD = state.Sibling(None, state.Mode.WRITES)  # stands in for a cluster that was not read yet, and blocks a handover
 
 logger = logging.getLogger(__name__)
 
@@ -22,7 +23,7 @@ def parse(notes: dict[str, str]) -> state.Sibling:
 
 
 class Siblings:
-    """Caches the state of this region's other clusters. An old reading is safe, because terms only rise."""
+    """Caches the state of this region's other clusters. A stale entry can only show an earlier stage of a handover, which is safe."""
 
     def __init__(self) -> None:
         self._by_scope: dict[str, state.Sibling] = {}
@@ -40,7 +41,7 @@ class Siblings:
         self._read_at = time.monotonic()
 
     def read(self, store: Any, wish: state.Wish, oldest_seconds: float) -> dict[int, state.Sibling]:
-        """Returns the siblings by number, read again after `oldest_seconds`. `store` is Patroni's Kubernetes object."""
+        """Returns this region's other clusters by number, cached for up to `oldest_seconds`. `store` is Patroni's Kubernetes client."""
         scopes = {int(number): one.scope for number, one in (wish.siblings or {}).items()}
         if scopes and time.monotonic() - self._read_at >= oldest_seconds:
             self._refresh(store, list(scopes.values()))

@@ -1,4 +1,4 @@
-"""What a region knows: what its manifest asks for, what it claims, and what the servers of both regions answer."""
+"""The data types for running a database in two regions: the manifest's settings, each region's Claim, and each server's state."""
 import dataclasses
 import enum
 import json
@@ -6,51 +6,52 @@ from typing import Any
 
 from .. import contract, diverged_wal
 
-# The claim is a PostgreSQL parameter, so that the other region can read it through the one port that it reaches.
+# The PostgreSQL parameter that stores this region's Claim (see below). The other region reaches only PostgreSQL, and reads it with SQL.
 CLAIM = "scalableapp.region"
 READ_CLAIM = f"SELECT current_setting('{CLAIM}', true)"
-REPLACED = "scalableapp_replaced"  # in Patroni's dynamic configuration, for Claim.replaced
-SLOT = "scalableapp_region"  # the slot's name, and also the other region's application_name
-# Parameters that must be at least as high on a standby as on the primary, with Patroni's defaults.
+REPLACED = "scalableapp_replaced"  # the key in Patroni's configuration that lists PostgreSQL's system identifiers before major upgrades
+SLOT = "scalableapp_region"  # the replication slot for the other region, and also that region's application_name
+# Parameters that must be at least as high on a standby as on the primary. The values are Patroni's defaults.
 LIMITS = {"max_connections": 100, "max_locks_per_transaction": 64, "max_prepared_transactions": 0, "max_worker_processes": 8}
 
 
 class Mode(enum.Enum):
     WRITES = enum.auto()
     FOLLOWS = enum.auto()
-    DETACHED = enum.auto()  # a standby without a source: it is read-only, and nothing can rewind it
+    DETACHED = enum.auto()  # a read-only standby that replicates from no server, so that pg_rewind cannot discard any of its data
 
 
-Wish = contract.Regions  # what the manifest asks for
+Wish = contract.Regions  # the region settings that the operator sends, based on the ScalableApp's spec
 
 
 @dataclasses.dataclass(frozen=True)
 class Claim:
-    """Which region is the primary, in a term that only rises."""
+    """A region's record of which region is the primary. `term` is a counter that rises with each change of the primary region."""
     name: str
     primary: str
     term: int
-    alone: bool = False  # the other region has not acknowledged this term, so a promotion cannot ask it
-    forced: int = 0  # the last term that began without a handover
-    end: int | None = None  # where this region's WAL ended after it stopped writing for this term
+    alone: bool = False  # true until the other region has acknowledged this term; this region can then be promoted without its confirmation
+    forced: int = 0  # the last term that began with a forced failover instead of a handover
+    end: int | None = None  # the WAL position at which this region stopped writing; the other region must reach it to take over
     purge: str = ""
     unfit: str = ""  # why this standby must not take over
     limits: dict[str, int] = dataclasses.field(default_factory=dict)
     releases: str = ""
     replaced: list[str] = dataclasses.field(default_factory=list)  # this region's system identifiers before major upgrades
-    stale: str = ""  # why this region's data must serve no reads
-    takeover: int = 0  # the term in which this region last became the primary after the other one
-    jobs: dict[str, int] = dataclasses.field(default_factory=dict)  # Wish.jobs of the region that stopped writing for this term
-    # For the clusters of a sharded database.
-    cluster: int | None = None  # None in claims that were stored before 0.4, which are of cluster 0
+    stale: str = ""  # why this region's data is too stale to serve reads
+    takeover: int = 0  # the last term in which this region took over the primary role from the other region
+    # For each scheduled job, the Unix time up to which the former primary region has run it.
+    jobs: dict[str, int] = dataclasses.field(default_factory=dict)
+    # The remaining fields are for the clusters of a sharded database.
+    cluster: int | None = None  # this cluster's number; operators before 0.4 stored none, and None means 0
     clusters: list[int] = dataclasses.field(default_factory=list)  # the numbers of this region's other clusters
-    prepared: int = 0  # the term for which this cluster is ready to stop writing
-    complete: int = 0  # the term for which this cluster has all WAL of its twin
+    prepared: int = 0  # the next term, once this cluster is ready to stop writing and hand the primary role to the other region
+    complete: int = 0  # the term for which this cluster has received all WAL from the former primary region
 
 
 @dataclasses.dataclass(frozen=True)
 class Sibling:
-    """What another cluster of this region has stored."""
+    """The stored state of another PostgreSQL cluster of the same sharded database in this region."""
     claim: Claim | None
     mode: Mode
     has_data: bool = True
@@ -67,7 +68,7 @@ class Server:
 
 
 def from_fields(kind: Any, values: dict[str, Any]) -> Any:
-    """Builds a dataclass from JSON, ignoring the fields that only another release has."""
+    """Builds a dataclass from JSON. Unknown fields, which another version of the operator may have written, are ignored."""
     return kind(**{field.name: values[field.name] for field in dataclasses.fields(kind) if field.name in values})
 
 
@@ -80,7 +81,7 @@ def parse_claim(text: str | None) -> Claim | None:
 
 
 def forced_term(text: str | None) -> int | None:
-    """Returns the last forced term from the answer to READ_CLAIM, or None unless this is the primary region."""
+    """Returns the term of the last forced failover, from a Claim in JSON. Returns None if the Claim is invalid or a standby region's."""
     claim = parse_claim(text)
     return claim.forced if claim and claim.primary == claim.name else None
 
@@ -94,7 +95,6 @@ def claim_in(config: dict[str, Any]) -> Claim | None:
 
 
 def wish_in(config: dict[str, Any]) -> Wish | None:
-    """Returns the region settings from Patroni's dynamic configuration."""
     return contract.member_settings(config).regions
 
 
@@ -109,7 +109,7 @@ def limits_in(config: dict[str, Any]) -> dict[str, int]:
 
 
 def configured(config: dict[str, Any], wish: Wish, claim: Claim, mode: Mode) -> dict[str, Any]:
-    """Returns Patroni's configuration with the claim and the mode applied. The operator never writes these keys."""
+    """Returns Patroni's configuration with `claim` and `mode` applied. The operator never writes the fields that are set here."""
     out = {name: value for name, value in config.items() if name not in ("standby_cluster", "slots")}
     out["postgresql"] = {**config["postgresql"], "parameters": {**parameters_in(config), CLAIM: json.dumps(dataclasses.asdict(claim))}}
     if mode is Mode.FOLLOWS:
@@ -127,6 +127,6 @@ def bytes_past_fork(history: diverged_wal.History, position: int, other: diverge
 
 
 def reuses_timeline(history: diverged_wal.History, other: diverged_wal.History) -> bool:
-    """Whether both regions chose the same number for different timelines, which Patroni and pg_rewind then take for one."""
+    """Whether both regions gave the same number to different timelines. Patroni and pg_rewind would treat those as one timeline."""
     common = diverged_wal.find_fork(history, other)[0]
     return bool({number for number, _ in history if number > common} & {number for number, _ in other})

@@ -1,5 +1,8 @@
-"""What one cluster knows when it decides, and which of that is evidence. Its twin is the same cluster in the other region, and its
-siblings are the other clusters of shards in its own."""
+"""The facts from which a PostgreSQL cluster decides whether to accept writes or to replicate from the other region.
+
+A sharded database has several numbered clusters per region. A cluster's "twin" is the cluster with the same number in the other region. Its
+"siblings" are the other clusters in its own region. A "claim" is a cluster's record of which region is the primary. The claim's "term" is a
+counter that rises whenever the primary region changes."""
 import dataclasses
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
@@ -22,16 +25,16 @@ class View:
     system: str  # the system identifier of this region's data; empty if it has none yet
     major: int
     limits: dict[str, int]
-    own: Server | None  # None unless this member leads and runs
-    answer: Server | Problem  # the other region's answer
+    own: Server | None  # this member's server; None unless it is the leader and is running
+    answer: Server | Problem  # the state of the twin's server in the other region, or why it could not be read
     lag_seconds: float | None = None  # the time since the standby was last caught up; None if it never was
-    replaced: Sequence[str] = ()  # as in Claim
+    replaced: Sequence[str] = ()  # this region's system identifiers from before major upgrades
     siblings: Mapping[int, Sibling] = dataclasses.field(default_factory=dict)
-    other_twins: Sequence[Server | None] = ()  # the siblings' twins; None for one that is silent or was not asked
+    other_twins: Sequence[Server | None] = ()  # each sibling's counterpart in the other region; None if not queried or its reply is invalid
 
     @property
     def problem(self) -> Problem | None:
-        """Returns why the other region's answer cannot be used as evidence, or None if it can."""
+        """Returns why the twin's reply (`answer`) is unusable, for example because it came from the wrong region. None if it is usable."""
         answer, peer = self.answer, self.wish.peer
         if isinstance(answer, Problem):
             return answer
@@ -74,18 +77,18 @@ class View:
 
     @property
     def kin(self) -> Server | None:
-        """The twin's answer, even from across a major upgrade. Its term and its role count, but its position does not."""
+        """The twin's server, like `peer`, but also while only one of the regions has had a major upgrade. Do not use its WAL position."""
         problem = self.problem
         return self.answer if isinstance(self.answer, Server) and (not problem or problem.reason == UPGRADE_PENDING) else None
 
     @property
     def claims(self) -> list[Claim]:
-        """The claims of the siblings and of the twin, any of which may show a newer term."""
+        """The claims of the siblings and of the twin. They may record a change of the primary region that this cluster has missed."""
         return [one.claim for one in (*self.siblings.values(), self.kin) if isinstance(one, (Sibling, Server)) and one.claim]
 
     @property
     def leading_first(self) -> Claim | None:
-        """The claim of cluster 0 if that cluster writes. The other clusters adopt its term."""
+        """The claim of this region's cluster 0, if that cluster accepts writes. The region's other clusters take their term from it."""
         first = self.siblings.get(0)
         return first.claim if first and first.has_data and first.mode is Mode.WRITES else None
 

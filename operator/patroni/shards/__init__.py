@@ -1,6 +1,6 @@
 """Logical shards: databases that move between Patroni clusters while they serve. docs/sharding.md has the design."""
 APPLICATION = "app"  # the unsharded database, and the role that owns the shards
-MOVE = "scalableapp_shard_move"  # the slot, the publication and the subscription; one move runs at a time
+MOVE = "scalableapp_shard_move"  # the name of a move's slot, publication and subscription; one move runs at a time
 
 
 def shard_name(number: int) -> str:
@@ -8,7 +8,7 @@ def shard_name(number: int) -> str:
 
 
 def number_of(name: str) -> int | None:
-    """Returns the number in a shard's name, or None for one of `database.databases`."""
+    """Returns the number in a shard's name, or None for a database that the spec declares in `database.databases`."""
     return int(name.removeprefix("shard_")) if name.startswith("shard_") else None
 
 
@@ -17,5 +17,5 @@ def owner_of(name: str) -> str:
 
 
 def pooler_user(name: str) -> str:
-    """The poolers' login for one of `database.databases`. No role of the spec can have a hyphen."""
+    """Returns the role that PgBouncer logs in as for a database in `database.databases`. No role in the spec has a hyphen to clash with."""
     return name + "-pooler"

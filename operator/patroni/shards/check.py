@@ -1,4 +1,4 @@
-"""The rules of a sharded schema, for `shards check`, the split and the mover's pass after each migration."""
+"""Checks that a schema can be sharded. It runs for `shards check`, before the split into shards, and after each migration."""
 import re
 from collections.abc import Iterator, Mapping
 from typing import Any
@@ -18,7 +18,7 @@ FOREIGN_KEYS = """
                  JOIN pg_attribute a ON a.attrelid = conrelid AND a.attnum = own
                  JOIN pg_attribute b ON b.attrelid = confrelid AND b.attnum = other)
     FROM pg_constraint WHERE contype = 'f' AND conparentid = 0 ORDER BY 3, 1"""
-# The code that a write to one of these tables runs, with that of the functions which it names.
+# Selects the code of the triggers and rules of the tables `oids`, including the functions that a trigger calls by name.
 CODE_OF_WRITES = """
     SELECT tgrelid::regclass::text, tgname, concat(p.prosrc, ' ', (
         SELECT string_agg(pg_get_functiondef(called.oid), ' ') FROM pg_proc called WHERE called.oid >= 16384 AND prokind IN ('f', 'p')
@@ -70,12 +70,12 @@ def of_foreign_keys(cursor: Any, sharded: list[Table], copied: list[Table], coun
 
 
 def names_of(found: list[Table]) -> dict[int, str]:
-    """Returns their quoted names and those of their partitions."""
+    """Returns the quoted names of the tables and of their partitions, by OID."""
     return {oid: name for table in found for oid, name in ((table.oid, table.quoted), *table.leaves.items())}
 
 
 def by_plain_name(wanted: Mapping[int, str], known: Mapping[int, str]) -> dict[str, str]:
-    """Returns the tables of `wanted` as code names them. It leaves out a name that another of `known` has in another schema."""
+    """Returns a map such as {"orders": "public.orders"} of the `wanted` tables. It omits names that other `known` tables also have."""
     def plain(name: str) -> str:
         return name.rpartition(".")[2].strip('"').lower()
 
@@ -84,8 +84,8 @@ def by_plain_name(wanted: Mapping[int, str], known: Mapping[int, str]) -> dict[s
 
 
 def uses_in_triggers(cursor: Any, oids: list[int], avoided: Mapping[str, str], verbs: str) -> Iterator[tuple[str, str]]:
-    """Yields each trigger or rule of `oids` with the table of `avoided` that it names after one of `verbs`. It cannot see computed
-    names."""
+    """Yields (trigger or rule, table) for each trigger or rule of the tables `oids` that uses a table in `avoided`. A use is a match of the
+    regex `verbs` followed by the table's name, so names that are computed at run time are missed."""
     cursor.execute(CODE_OF_WRITES, {"oids": oids})
     for table, trigger, code in cursor.fetchall():
         code = " ".join(re.sub("--.*", "", code).lower().split())
@@ -101,7 +101,8 @@ def uses_in_policies(cursor: Any, oids: list[int], avoided: Mapping[str, str]) -
 
 
 def of_code(cursor: Any, wanted: contract.Tables, sharded: list[Table], copied: list[Table]) -> Iterator[str]:
-    """Yields the triggers, rules and policies that use a table which is empty or read-only in the database where they run."""
+    """Yields an error for each trigger, rule or policy that sharding would break. Sharded tables move to the shards, and the other tables
+    stay in the original database `app`. So a trigger of a sharded table cannot, for example, write to an unsharded table."""
     split, everywhere, in_app = names_of(sharded), names_of(copied), tables.others(cursor, [*sharded, *copied])
     known = {**split, **everywhere, **in_app}
     of_shards, of_app = by_plain_name(split, known), by_plain_name(in_app, known)
@@ -134,7 +135,8 @@ def of_large_objects(cursor: Any, oids: list[int]) -> Iterator[str]:
 
 
 def objections(cursor: Any, wanted: contract.Tables, count: int, reads_rows: bool, in_shard: bool = False) -> list[str]:
-    """Returns the rules that the schema violates, and changes nothing. `cursor` is in `app` before the split, and in a shard afterwards."""
+    """Returns the reasons why the schema cannot be sharded, and changes nothing. `cursor` is connected to the original database `app`
+    before the split, and to a shard afterwards."""
     if not in_shard and cursor.connection.server_version < 150000:
         return ["a split needs PostgreSQL 15 or later: upgrade with `database.upgradeTo` first"]
     if not wanted.sharded:
@@ -163,7 +165,8 @@ def objections(cursor: Any, wanted: contract.Tables, count: int, reads_rows: boo
 
 
 def after_split(shard: Any, app: Any, wanted: contract.Tables, count: int) -> list[str]:
-    """Returns the objections without reading rows. A migration may create each table only in the databases that have its rows."""
+    """Returns the violated rules of sharding, without reading rows. It checks both the original database `app` and a shard, because a
+    migration may have created a table in only one of them."""
     sharded, copied = tables.sharded(app, wanted.sharded), tables.copied(app, wanted)
     return list(dict.fromkeys([*objections(shard, wanted, count, reads_rows=False, in_shard=True),
                                *of_foreign_keys(app, sharded, copied, count, reads_rows=False), *of_code(app, wanted, sharded, copied)]))

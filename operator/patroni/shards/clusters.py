@@ -1,4 +1,4 @@
-"""The mover's connections to the primaries of all clusters."""
+"""Connections to the primaries of all PostgreSQL clusters of a sharded database, for the code that moves shards (the shard mover)."""
 import concurrent.futures
 import contextlib
 from collections.abc import Iterator, Mapping
@@ -11,19 +11,19 @@ from ..mover import Problem, access, source
 from . import owner_of, records
 from .records import Record
 
-LOCK = 0x5348415244  # "SHARD"
+LOCK = 0x5348415244  # the ID of an advisory lock; it spells "SHARD" in ASCII
 
 
 class Cluster:
-    """The mover's connection to one cluster. Every decision about a shard goes through `cursor`, whose session holds the lock. So a mover
-    can change nothing more once it or its primary has been replaced."""
+    """The shard mover's connection to one cluster's primary. Every decision about a shard is written through `cursor`, whose session holds
+    the advisory lock LOCK. A mover that has lost that session, for example in a failover, can therefore change nothing."""
 
     def __init__(self, number: int, host: str, cursor: Any) -> None:
         self.number, self.host, self.cursor = number, host, cursor
 
     def database(self, name: str) -> access.Database:
         database = access.Database(self.host, name, owner_of(name))
-        with self.transaction():  # a cluster that lacks its standby must not hold up the others
+        with self.transaction():  # commits locally, so that a missing standby here does not block the work on other clusters
             self.cursor.execute("SET LOCAL synchronous_commit = local")
             access.ensure_login(self.cursor, access.worker_of(database.owner), database.owner)
         return database
@@ -45,11 +45,12 @@ class Cluster:
         if not self.value(records.EXISTS):
             self.cursor.execute(records.CREATE)
         self.cursor.execute(records.CREATE_MOVED_ROWS)
-        # A standby that could be promoted has every record before the mover acts on it, whatever `durability` is.
+        # Commits wait for the synchronous standby regardless of `database.durability`, so that a failover cannot forget where a shard is.
         self.cursor.execute("SET synchronous_commit = on")
 
     def update(self, assignment: str, *values: Any) -> None:
-        """Updates a setting without waiting for a standby, which could hold up other clusters. It is written again after a failover."""
+        """Updates the one row of scalableapp_sharding. It does not wait for a standby, as that could block the work on other clusters. If a
+        failover loses the update, the mover repeats it."""
         self.cursor.execute(f"BEGIN; SET LOCAL synchronous_commit = local; UPDATE public.scalableapp_sharding SET {assignment}; COMMIT",
                             values)
 
@@ -66,7 +67,7 @@ class Cluster:
         self.cursor.execute("DELETE FROM public.scalableapp_shards WHERE name = %s AND epoch = %s", (record.name, record.epoch))
 
     def flush(self) -> str:
-        """Returns a WAL position after every earlier commit, once the synchronous standby has it."""
+        """Commits a dummy write, which waits for the synchronous standby. Returns a WAL position that covers all commits made so far."""
         self.cursor.execute("UPDATE public.scalableapp_sharding SET touched = now()")
         return str(self.value("SELECT pg_current_wal_flush_lsn()"))
 
@@ -82,7 +83,7 @@ class Cluster:
 
 
 class Clusters:
-    """The connections to all clusters. They stay open, because a login costs more than reading the records."""
+    """The connections to all clusters. They stay open, because connecting costs more than reading the shard map."""
 
     def __init__(self, exclusive: bool) -> None:
         self.reachable: dict[int, Cluster] = {}

@@ -1,5 +1,5 @@
-"""The mover of shards, as a duty of cluster 0's primary. The operator says where each shard belongs (operator/plan/database/sharding),
-and this moves one at a time. It remembers nothing that matters: after any failure it starts from the clusters' records."""
+"""Moves shards, one at a time, to the PostgreSQL clusters that the operator assigns them (operator/plan/database/sharding). It runs on the
+primary of cluster 0. It keeps no essential state: after a failure, it resumes from the shard map, which the clusters store."""
 import dataclasses
 import logging
 import time
@@ -14,7 +14,7 @@ from . import empty, failover, keys, number_of, poolers, records, repair, setup,
 from .clusters import Clusters
 from .records import Record
 
-IN_APP, NOWHERE = -1, -2  # in place of a cluster's number
+IN_APP, NOWHERE = -1, -2  # cluster numbers for a shard that is still in the unsharded database `app`, or whose location is unknown
 POLL_SECONDS = 2
 RETRY_MOVE_SECONDS = 10
 LONGEST_RETRY_SECONDS = 300
@@ -52,7 +52,7 @@ class Coordinator:
         self._needs_migration = False
         self._keys = keys.Check()
         self._upkeep = upkeep.Upkeep()
-        self.tag = contract.ShardsTag()  # replaced as a whole, because another thread reads it
+        self.tag = contract.ShardsTag()  # the published status; replaced as a whole, because another thread reads it
 
     def _publish(self, **changes: Any) -> None:
         self.tag = dataclasses.replace(self.tag, **{name: None if value == "" else value for name, value in changes.items()})
@@ -78,12 +78,13 @@ class Coordinator:
         self._next = time.monotonic() + POLL_SECONDS
 
     def _split_goes_first(self) -> bool | None:
-        """Whether the split must end before a migration: rows have left `app`, and no known problem needs a change of the schema."""
+        """Whether schema migrations must wait until the original database `app` is fully split into shards. They wait once the split has
+        begun. They do not wait if the split is blocked by a problem that only a migration can fix."""
         has_begun = any(record.is_in_app and record.state != records.UNSPLIT for record in self._clusters.records)
         return (has_begun and not self._needs_migration) or None
 
     def _step(self, settings: contract.Sharding) -> bool:
-        """Does one step of the mover's work. Returns True if there may be more to do at once."""
+        """Does one step, such as creating or moving a shard. Returns True if the next step should follow without a pause."""
         clusters = self._clusters
         clusters.refresh(settings.hosts)
         if 0 in clusters.unreachable:
@@ -112,7 +113,7 @@ class Coordinator:
         return time.monotonic() >= self._next_move and self._try_moves(settings, moves)
 
     def _send_heartbeat(self, settings: contract.Sharding) -> None:
-        """Writes to every cluster now and then. An idle one archives no WAL, and could not be restored to the same moment as the others."""
+        """Writes to every cluster periodically. An idle cluster archives no WAL, so it could not be restored to the same time as others."""
         if settings.backups and time.monotonic() >= self._next_heartbeat:
             self._next_heartbeat = time.monotonic() + HEARTBEAT_SECONDS
             for cluster in self._clusters.reachable.values():
@@ -138,7 +139,7 @@ class Coordinator:
     def _possible_moves(self, settings: contract.Sharding) -> list[tuple[Record, int]]:
         located = records.locate(self._clusters.records)
         if any(record.state == records.ELSEWHERE for record in located.values()):
-            return []  # a cluster with data is down
+            return []  # no shard moves while a cluster with data is down
         moves = []
         for name, record in sorted(located.items(), key=lambda item: (len(item[0]), item[0])):
             target = settings.target.get(name)
@@ -148,7 +149,7 @@ class Coordinator:
         return moves
 
     def _try_moves(self, settings: contract.Sharding, moves: list[tuple[Record, int]]) -> bool:
-        """Tries the moves in turn. A shard that is refused does not hold up the others, which may make room for it."""
+        """Tries `moves` in order until one begins. A shard that does not fit on its target cluster may fit once another has moved away."""
         problems = []
         for record, target in moves:
             attempt = transfer.Transfer(self._clusters, record, target,
@@ -180,7 +181,8 @@ class Coordinator:
     def _reporter(self, record: Record, target: int) -> Callable[[str, str], None]:
         def report(step: str, problem: str) -> None:
             settings = self._current()
-            # A release waits for a move that makes progress, but not for one that is blocked.
+            # Abort a move that is no longer wanted, or that has a problem while other work (`hold`), such as a schema migration, waits for
+            # it. At the step "Comparing", clients already use the new database, so the move is not aborted.
             if step != "Comparing" and (settings is None or settings.paused or settings.target.get(record.name) != target or
                                         (settings.hold and problem)):
                 raise transfer.Interrupted

@@ -1,4 +1,5 @@
-"""The life of one copy of a shard on one cluster. Each function changes the database together with its record, or may be repeated."""
+"""Creates, opens, closes and drops a shard's copy, which is the shard's database on one PostgreSQL cluster. Each step either changes the
+shard map (records.py) in the same transaction, or is safe to repeat."""
 import dataclasses
 
 import psycopg2
@@ -11,7 +12,7 @@ from .records import Record
 
 
 def create(target: Cluster, name: str, epoch: int, origin: Cluster, original: str) -> Record:
-    """Creates a database with the locale of `original`. Only the mover can connect until it is active."""
+    """Creates a database with the locale of `original`. Clients cannot connect to it until `activate` is called."""
     if sql.rows(target.cursor, "SELECT FROM pg_database WHERE datname = %s", name):
         raise Problem(f"cluster {target.number} already has a database {name} that is not in the map: rename or drop it")
     record = Record(target.number, name, epoch, records.COPYING, origin.number)
@@ -21,7 +22,7 @@ def create(target: Cluster, name: str, epoch: int, origin: Cluster, original: st
 
 
 def activate(target: Cluster, record: Record, types_epoch: int = 0) -> None:
-    """Opens the copy to clients and records it as active. This is the commit of a move."""
+    """Opens the new copy to clients and records it as active. This transaction is what makes a shard's move take effect."""
     with target.transaction():
         sql.run(target.cursor, "GRANT CONNECT ON DATABASE {} TO PUBLIC, {}", record.name, owner_of(record.name))
         target.store(dataclasses.replace(record, state=records.ACTIVE, peer=None, note=str(types_epoch or "")))
@@ -33,7 +34,8 @@ def drop(cluster: Cluster, record: Record) -> None:
 
 
 def close(origin: Cluster, record: Record, target: int) -> Record:
-    """Records the fence. The caller then adds the triggers for rows in `app`, or ends the sessions of a database."""
+    """Records the old copy as closed to clients, and refuses new connections to it. The caller then ends its sessions. If the shard's rows
+    are still in the unsharded database `app`, that database stays open, and the caller blocks the rows with triggers."""
     fenced = dataclasses.replace(record, state=records.FENCED, peer=target)
     with origin.transaction():
         origin.store(fenced)
@@ -56,7 +58,7 @@ def reopen(origin: Cluster, record: Record) -> None:
 
 
 def retire(origin: Cluster, record: Record, state: str, note: str) -> None:
-    """Renames the database, so that the shard can move back."""
+    """Records an old copy as retired and renames its database, which frees the name in case the shard moves back."""
     retired = dataclasses.replace(record, state=state, note=note)
     with origin.transaction():
         if retired.database != record.database:
@@ -75,13 +77,13 @@ def drop_subscriptions(target: Cluster) -> None:
 def end_replication(origin: Cluster, database: str, target: Cluster) -> None:
     drop_subscriptions(target)
     subscriber = source.system_identifier(target.cursor)
-    # A worker that still waits for its slot would create it afterwards.
+    # Ends the replication workers before dropping the slots. A worker still waiting to create its slot would otherwise create it later.
     origin.cursor.execute("SELECT pg_terminate_backend(active_pid) FROM pg_replication_slots WHERE database = %s AND "
                           "(slot_name = %s OR slot_name ~ %s)", (database, MOVE, f"^pg_[0-9]+_sync_[0-9]+_{subscriber}$"))
     source.drop_slots(origin.cursor, MOVE, database, subscriber)
     if sql.rows(origin.cursor, "SELECT FROM pg_database WHERE datname = %s AND datallowconn", database):
         try:
-            with origin.connect_as_superuser(database) as cursor:  # earlier releases created the publication as a superuser
+            with origin.connect_as_superuser(database) as cursor:  # older operator versions created the publication as a superuser
                 cursor.execute("SET session_replication_role = replica")
                 source.unpublish(cursor, MOVE)
         except psycopg2.Error as error:

@@ -1,8 +1,8 @@
-"""Makes statements fail on tables that are empty by design: sharded tables in `app`, and unsharded tables in a shard.
+"""Makes statements fail on tables that are empty by design: sharded tables in the main database `app`, and unsharded tables in a shard.
 
-A trigger for each statement refuses writes. Reads have no trigger, and a policy or constraint is not evaluated without rows. So each
-table also gets a statistics object, whose expression is a call that raises the error. PostgreSQL evaluates that call whenever it plans
-a scan of the table, also within a view or a function. `COPY table TO` has no plan and still works, which pg_dump needs."""
+A statement-level trigger refuses writes. Reads fire no trigger, and a policy or constraint is not evaluated without rows. So each table
+also gets a statistics object (CREATE STATISTICS) on a function that raises the error. PostgreSQL calls that function whenever it plans a
+scan of the table, also within a view or a function. `COPY table TO` has no plan and still works, which pg_dump needs."""
 import uuid
 from collections.abc import Collection, Mapping
 from typing import Any
@@ -14,22 +14,24 @@ from .guards import SCHEMA
 from .sequences import literal
 
 TRIGGER = "scalableapp_empty"
-OLD_TRIGGER = "scalableapp_unsharded"  # the trigger in shards that 0.8 split off; it refuses only the poolers' writes
-SETTING = "scalableapp.guards"  # `on` or `off` decides for a session, whatever its login is
-AS_CLIENT = "client"  # the value of SETTING for a session that is to be refused whenever the poolers' clients are
-NO_MIGRATION = "no migration runs"  # a comment on the mover's role, which every database of a cluster can read
-# The queries with which PostgreSQL checks that no row refers to a key, and validates a foreign key.
-# The last are its ON DELETE actions, which the replication of a shared table repeats in each shard.
+OLD_TRIGGER = "scalableapp_unsharded"  # the trigger that operator 0.8 used in shards; it refuses only the poolers' writes
+SETTING = "scalableapp.guards"  # a session can set this to `on` or `off` to force or skip the refusals, whatever its role
+AS_CLIENT = "client"  # with SETTING at this value, IS_EXEMPT is ignored, so a backup's test query is refused like the application's
+NO_MIGRATION = "no migration runs"  # the comment on the role MOVER between migrations; every database can read a role's comment
+# Matches the queries that PostgreSQL itself runs for foreign keys, which are never refused. They look for referring rows, validate a new
+# constraint, or run an ON DELETE action. Each shard repeats such actions when a delete from a shared table is replicated to it.
 OF_FOREIGN_KEYS = (r"SELECT 1 FROM .* x WHERE \$1.* FOR KEY SHARE OF x|SELECT fk\..* fk LEFT OUTER JOIN |"
                    r'(DELETE FROM|UPDATE) [^\n]*" (SET [^\n]* = (NULL|DEFAULT) )?WHERE \$1[^ ]* OPERATOR\(')
-# The bundle's logins have a hyphen. Migrations share the application's direct login with DATABASE_DIRECT_URL, so that login is exempt
-# while a migration may run, and on a member's own socket.
+# SQL that is true for sessions that are never refused by default: superusers, and the operator's roles (their names have a hyphen). The
+# application's roles, OWNER and SECOND, are exempt on the local socket. Over the network, they are exempt only while a schema migration may
+# run, because the migration logs in with them. pg_cron jobs of these two roles are never exempt.
 IS_EXEMPT = f"""strpos(session_user, '-') > 0 OR (SELECT rolsuper FROM pg_roles WHERE rolname = session_user)
         OR session_user IN ('{logins.OWNER}', '{logins.SECOND}') AND current_setting('application_name') <> 'pg_cron' AND
            (inet_client_addr() IS NULL OR
             shobj_description(to_regrole('"{logins.MOVER}"'), 'pg_authid') IS DISTINCT FROM '{NO_MIGRATION}')"""
-# ANALYZE and the build of an index also evaluate the expression. Unlike a query, they lock the table `c` against other maintenance.
-# Within a function, the statement is in `callers`, after a quotation mark. The lock may be that of an earlier statement there.
+# SQL that is true during maintenance of the table `c`, such as ANALYZE or an index build, which must not be refused. The session must hold
+# a strong lock on `c`. That lock may be from an earlier statement, so the query or the PL/pgSQL call stack (`callers`) must also have a
+# maintenance command.
 IS_MAINTAINED = """(
         current_query() ~* '(^|[;[:cntrl:]/])[[:space:]]*(create|alter|reindex|vacuum|analy[sz]e|cluster|repack)[[:>:]]' OR
         callers ~* '[;[:cntrl:]/"][[:space:]]*(create([[:space:]]+unique)?[[:space:]]+index|alter|reindex|analy[sz]e|cluster)[[:>:]]')
@@ -51,8 +53,9 @@ BEGIN
     IF NOT FOUND THEN RETURN NULL; END IF;
     RAISE object_not_in_prerequisite_state USING MESSAGE = refused || {{message}}, HINT = {{hint}};
 END"""
-# Each function's arguments, its type, and the expressions for the table and for its maintenance. The argument is the name of the statistics
-# object, because a table can be renamed, and a regclass would block DROP TABLE once LIKE has copied the object.
+# For each function: its arguments, its return type, SQL for the table's OID, and SQL that detects maintenance.
+# `refuse_read` finds its table by the name of the statistics object, because the table itself can be renamed. A regclass argument would be
+# a dependency on the table. CREATE TABLE ... LIKE would copy that dependency, and the copy would block DROP TABLE of the original.
 FUNCTIONS = {"refuse_write": ("", "trigger", "TG_RELID", "false"),
              "refuse_read": ("text", "boolean IMMUTABLE", "(SELECT stxrelid FROM pg_statistic_ext WHERE stxname = $1 LIMIT 1)",
                              IS_MAINTAINED)}
@@ -60,15 +63,16 @@ BY_HAND = f"A migration that is run by hand can SET {SETTING} = off."
 
 
 def note_migration(cluster: Cluster, may_run: bool) -> None:
-    """Records whether a migration may run. Call it before the mover confirms its hold, after which the migration starts."""
+    """Records whether a schema migration may run, for IS_EXEMPT to read. Call it before reporting to the operator that shard moves are
+    paused, because the operator then starts the migration."""
     wanted = None if may_run else NO_MIGRATION
     if cluster.value("SELECT shobj_description(oid, 'pg_authid') FROM pg_roles WHERE rolname = %s", logins.MOVER) != wanted:
         cluster.cursor.execute(f'BEGIN; SET LOCAL synchronous_commit = local; COMMENT ON ROLE "{logins.MOVER}" IS %s; COMMIT', (wanted,))
 
 
 def define(cursor: Any, message: str, hint: str, spared: Collection[str] = (), is_open: bool = False) -> None:
-    """Defines the guard functions without locking any table. They never refuse the qualified names in `spared`, and with `is_open` they
-    refuse only the sessions that ask for it."""
+    """Defines the functions that refuse reads and writes, without locking any table. They never refuse the tables in `spared`. With
+    `is_open`, they refuse only sessions that have set SETTING to `on`."""
     names = f"ARRAY[{', '.join(map(literal, sorted(spared)))}]::text[]"
     for name, (arguments, result, table, is_maintained) in FUNCTIONS.items():
         body = BODY.format(is_open=is_open, table=table, is_maintained=is_maintained, spared=names,
@@ -79,7 +83,8 @@ def define(cursor: Any, message: str, hint: str, spared: Collection[str] = (), i
 
 
 def define_in_app(cursor: Any, serves_shards: bool) -> None:
-    """Defines the guards of `app`. While it serves some shards and has outdated rows of others, only the plugin's psql is refused."""
+    """Defines the refusing functions in the database `app`. `serves_shards` means that `app` is still being split into shards. The
+    functions then refuse only sessions with SETTING = on, such as the kubectl plugin's psql."""
     if serves_shards:
         define(cursor, " is being split, so app has outdated rows of it: use kubectl scalableapp sql --all-shards",
                f"To use these rows all the same, run SET {SETTING} = off.", is_open=True)
@@ -88,14 +93,15 @@ def define_in_app(cursor: Any, serves_shards: bool) -> None:
 
 
 def statistics(cursor: Any) -> list[tuple[int, str, bool]]:
-    """The table and the quoted name of each object that refuses reads, and whether it is the table's own rather than a copy."""
+    """Returns (table OID, quoted name, is_own) for each statistics object that refuses reads. CREATE TABLE ... LIKE copies such objects,
+    and `is_own` is false for a copy."""
     return sql.rows(cursor, "SELECT stxrelid, format('%%s.%%I', stxnamespace::regnamespace, stxname), stxnamespace = to_regnamespace(%s) "
                             "FROM pg_statistic_ext s JOIN pg_depend ON classid = 'pg_statistic_ext'::regclass AND objid = s.oid "
                             "WHERE refclassid = 'pg_proc'::regclass AND refobjid = to_regproc(%s)", SCHEMA, SCHEMA + ".refuse_read")
 
 
 def close_only(cursor: Any, wanted: Collection[int], untouched: Collection[int] = ()) -> None:
-    """Guards the tables `wanted` with their materialized views, and removes the guards of all others except those of `untouched`."""
+    """Blocks access to the tables `wanted` and their materialized views. Unblocks all other tables, except those in `untouched`."""
     views = tables.materialized_views(cursor, {*wanted} - {*untouched})
     wanted = {*wanted, *views}
     triggered, old, found = guards.with_trigger(cursor, TRIGGER), guards.with_trigger(cursor, OLD_TRIGGER), statistics(cursor)
@@ -120,7 +126,8 @@ def close_only(cursor: Any, wanted: Collection[int], untouched: Collection[int] 
 
 
 def close_in_app(cursor: Any, serves_shards: bool = False) -> None:
-    """Guards the tables that have the split's trigger for inserts, with their partitions. A table that leaves the spec keeps both."""
+    """Blocks the sharded tables in the database `app`. The spec may no longer list them, so they are found by the trigger that
+    guards.refuse_inserts() put on them."""
     fenced = sql.rows(cursor, "SELECT oid FROM pg_class WHERE relkind IN ('r', 'p') AND coalesce(pg_partition_root(oid), oid) = "
                               "ANY(%s::oid[])", list(guards.with_trigger(cursor, "scalableapp_new")))
     if fenced:
@@ -129,7 +136,8 @@ def close_in_app(cursor: Any, serves_shards: bool = False) -> None:
 
 
 def close_in_shard(cursor: Any, wanted: contract.Tables, untouched: Collection[int] = ()) -> None:
-    """Guards a shard's unsharded tables. The spec's names are exempt, so a table that is renamed to one of them works at once."""
+    """Blocks a shard's unsharded tables. The refusing functions compare a table's current name with the spec's sharded and copied tables. A
+    blocked table therefore works as soon as it is renamed to one of those names."""
     define(cursor, " is not sharded, so its rows are in the database app: connect with DATABASE_URL",
            "Or add it to sharding.tables or sharding.copiedTables. " + BY_HAND,
            [name if "." in name else "public." + name for name in (*(one.name for one in wanted.sharded), *wanted.copied)])
@@ -137,8 +145,11 @@ def close_in_shard(cursor: Any, wanted: contract.Tables, untouched: Collection[i
 
 
 def keep_closed(cursor: Any, wanted: contract.Tables, was_split: bool, may_change: bool) -> Mapping[int, str]:
-    """Updates a shard's guards. Returns the unsharded tables that got rows there under an earlier release. Those stay as they are,
-    because the application may rely on the rows. A shard that began empty has no guards, because it may use tables that the spec omits."""
+    """Updates which unsharded tables a shard blocks. Returns the unsharded tables that an older operator allowed to get rows. They stay
+    usable, because the application may rely on those rows.
+
+    Blocking applies only to shards that were split off the database `app`. In other shards, the application may use tables that the spec
+    does not list."""
     is_guarded = bool(sql.rows(cursor, "SELECT FROM pg_proc WHERE oid IN (to_regproc(%s), to_regproc(%s))",
                                SCHEMA + ".refuse_write", SCHEMA + ".refuse_unsharded"))
     if not (is_guarded or was_split):

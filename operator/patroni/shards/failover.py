@@ -1,6 +1,8 @@
-"""The mover's first work after a forced failover of the region. Each cluster has lost its own last writes, so a shard may be closed,
-and the sequences in `app` may be behind the keys in the shards. The poolers hold all clients until the routing says that the forced
-term is repaired (pooler/forced.py)."""
+"""Repairs a sharded database after a forced failover to the other region, in which each PostgreSQL cluster loses its last writes.
+
+Two things can be wrong. The shard map, which says where each shard is, may leave a shard closed to clients because its move was cut short.
+And the sequences in the main database `app` may be behind the keys that the shards already use. The connection poolers pause all clients
+until cluster 0 records that the repair is done (pooler/forced.py)."""
 import logging
 import time
 
@@ -12,17 +14,17 @@ from ..regions import state
 from . import APPLICATION, copies, keys, records, repair
 from .clusters import Clusters
 
-WAIT_SECONDS = 20  # the wait for the promotion of the other clusters
+WAIT_SECONDS = 20  # how long to wait for this region's other clusters to be promoted
 
 logger = logging.getLogger(__name__)
 
 
 def settle_map(clusters: Clusters, settings: contract.Sharding) -> bool:
-    """Repairs the map of the shards. Returns False if a cluster or a shard is still unavailable at the deadline."""
+    """Repairs the shard map. Returns False if a cluster is still unreachable, or the repair is unfinished, after WAIT_SECONDS."""
     deadline = time.monotonic() + WAIT_SECONDS
     while time.monotonic() < deadline:
         try:
-            for cluster in clusters.reachable.values():  # their subscriptions lead to the other region
+            for cluster in clusters.reachable.values():  # the subscriptions of interrupted moves still point at the other region
                 copies.drop_subscriptions(cluster)
             if not repair.repair_records(clusters, settings) and not clusters.unreachable:
                 return True
@@ -34,12 +36,13 @@ def settle_map(clusters: Clusters, settings: contract.Sharding) -> bool:
 
 
 def repaired_term(clusters: Clusters, settings: contract.Sharding) -> int | None:
-    """Returns the last forced term, after repairing it if it is new. Returns None if the database has never had a second region."""
+    """Repairs the shards if a forced region failover has happened since the last repair. Returns the last forced failover's term (a counter
+    of changes of the primary region), or None if there was never a second region."""
     before: int | None = clusters.routing[0].get(records.REPAIRED)
     if before is None and not settings.two_regions:
         return None
     forced = state.forced_term(clusters[0].value(state.READ_CLAIM))
-    if forced is None:  # the region is handing over, or has not reloaded its claim yet
+    if forced is None:  # a planned switch of regions is under way, or PostgreSQL has not yet reloaded the setting that names the primary
         return before
     if before is not None and before < forced:
         is_settled, check = settle_map(clusters, settings), keys.Check()

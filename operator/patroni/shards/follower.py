@@ -1,4 +1,4 @@
-"""Reports the map of the shards in a region that follows, where no mover runs. The records arrive with each cluster's WAL."""
+"""Reports, in a standby region, which database cluster holds each shard. A standby region moves no shards: it replicates the shard map."""
 import dataclasses
 import time
 
@@ -18,7 +18,7 @@ class Follower:
         self.tag: contract.ShardsTag | None = None
 
     def follow(self, settings: contract.Sharding | None, find_poolers: poolers.Finder) -> None:
-        """Updates the tag. `settings` is None unless this member is the standby leader of cluster 0."""
+        """Updates the published shard status. `settings` is None unless this member is the standby leader of cluster 0."""
         if settings is None:
             self._clusters.close()
             self.tag = None
@@ -37,7 +37,7 @@ class Follower:
             raise Problem("the map of the shards has not arrived from the primary region: apply the same `database.sharding` there")
         if routing["logicalShards"] != settings.logical_shards:
             raise Problem(f"the primary region has {routing['logicalShards']} logical shards: use the same `sharding.logicalShards`")
-        # The primary region removes a cluster only after its shards have crossed elsewhere. Its last records may never arrive.
+        # Ignores clusters that the primary region has removed. This region's replicas of them may still list shards that have moved away.
         removed = tuple(sorted(int(number) for number in settings.hosts if number not in routing["hosts"]))
         clusters.records = [record for record in clusters.records if record.cluster not in removed]
         if self._routed != (wanted := (routing["id"], len(records.locate(clusters.records)))):

@@ -1,4 +1,5 @@
-"""What keeps a row out of the wrong database: a check of the key in each shard, and the trigger for rows that have left `app`."""
+"""Keeps rows out of the wrong database. In each shard, a constraint on the shard key refuses the rows of other shards. In the unsharded
+database `app`, a trigger refuses writes of rows that have moved to a shard."""
 from typing import Any
 
 from .. import contract, sql
@@ -14,7 +15,7 @@ END $$"""
 
 
 def define(cursor: Any, function: str, definition: str) -> None:
-    """Creates or replaces a guard function, without locking any table. Every role that writes has to be able to call it."""
+    """Creates or replaces an SQL function, such as a trigger's, that every role may call. Doing so locks no table."""
     cursor.execute(f"SET LOCAL ROLE {APPLICATION}; SET LOCAL client_min_messages = warning; CREATE SCHEMA IF NOT EXISTS {SCHEMA}; "
                    f"CREATE OR REPLACE FUNCTION {SCHEMA}.{function} {definition}; GRANT EXECUTE ON FUNCTION {SCHEMA}.{function} TO PUBLIC")
 
@@ -28,7 +29,8 @@ def with_key_check(cursor: Any) -> set[int]:
 
 
 def add_key_check(cursor: Any, table: Table, shard: int, count: int) -> bool:
-    """Adds the key check, or returns False if the table has rows of other shards. Unlike a constraint's, this search blocks no writer."""
+    """Adds the constraint on the shard key, or returns False if the table has rows of other shards. It searches for such rows with a query
+    first, because that blocks no writer."""
     belongs = f"{table.shard_of(count)} = {shard}"
     if sql.rows(cursor, f"SELECT FROM {table.quoted} WHERE NOT {belongs} LIMIT 1"):
         return False
@@ -38,11 +40,13 @@ def add_key_check(cursor: Any, table: Table, shard: int, count: int) -> bool:
 
 
 def unsharded(cursor: Any, wanted: contract.Tables) -> dict[int, str]:
-    """Returns the unsharded tables. A table with a key check stays sharded, even if the spec no longer names it."""
+    """Returns the names, by OID, of the tables that are neither sharded nor copied to each shard. A table that has the constraint KEY_CHECK
+    counts as sharded, even if the spec omits it."""
     named, checked = [*tables.sharded(cursor, wanted.sharded), *tables.copied(cursor, wanted)], with_key_check(cursor)
     return {oid: name for oid, name in tables.others(cursor, named).items() if oid not in checked}
 
 
 def refuse_inserts(table: Table) -> str:
-    """Returns the trigger for a sharded table in `app`. It depends on no column, because migrations may change columns."""
+    """Returns SQL for a trigger that refuses inserts into a sharded table in the unsharded database `app`. The trigger names no column,
+    because migrations may change the columns."""
     return f"CREATE OR REPLACE TRIGGER scalableapp_new AFTER INSERT ON {table.quoted} FOR EACH ROW EXECUTE FUNCTION {SCHEMA}.refuse()"

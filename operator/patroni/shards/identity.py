@@ -1,5 +1,5 @@
-"""The replica identity of a table whose rows are filtered by their key. It has to include the key, or PostgreSQL refuses the
-application's own updates. Most primary keys do not."""
+"""Manages the replica identity of sharded tables. Their publications filter rows by the shard key, and PostgreSQL then refuses updates
+unless the replica identity includes that column. Most primary keys do not include it."""
 from typing import Any
 
 from .. import sql
@@ -29,13 +29,14 @@ def own_indexes(cursor: Any, table: str) -> list[str]:
 
 
 def ensure_any(cursor: Any, oids: list[int]) -> None:
-    """Gives each table without a replica identity the whole row as one. This suits tables whose rows are all copied."""
+    """Sets REPLICA IDENTITY FULL on each table that has no replica identity. It is for tables that are published without a filter."""
     for table in catalog.without_identity(cursor, oids):
         tables.alter(cursor, table, f"ALTER TABLE {table} REPLICA IDENTITY FULL")
 
 
 def widen(cursor: Any, table: Table) -> None:
-    """Widens the identity to the whole row, which costs only WAL. With a generated column, PostgreSQL 18 needs an index instead."""
+    """Makes the replica identity include the shard key. This normally sets REPLICA IDENTITY FULL, whose only cost is more WAL. From
+    PostgreSQL 18, a table with a generated column needs a unique index on its primary key and shard key instead."""
     for oid, leaf in table.leaves.items():
         if includes_key(cursor, oid, table.key):
             continue
@@ -51,7 +52,7 @@ def widen(cursor: Any, table: Table) -> None:
 
 
 def narrow(cursor: Any, table: Table) -> None:
-    """Resets the replica identity to the primary key, in a copy or in the emptied original."""
+    """Undoes widen(): resets the replica identity to the primary key. Sharding calls it in each new shard and in the original database."""
     for leaf in table.leaves.values():
         indexes = own_indexes(cursor, leaf)
         is_full = sql.rows(cursor, "SELECT relreplident = 'f' FROM pg_class WHERE oid = %s::regclass", leaf)[0][0]

@@ -1,5 +1,7 @@
-"""Keeps a new primary of cluster 0 out of the write Service until its key sequences are correct (keys.py). The mover's check alone
-would be too late after a failover, because the first keys that clients take are the ones that were issued before."""
+"""Keeps clients from writing to a newly promoted primary until its sequences are ahead of the shard keys in use. This is the "gate".
+
+The sequences that issue shard keys are in PostgreSQL cluster 0. A failover can set them back, while the other clusters keep their newer
+rows. New rows would then get duplicate keys before the background check in keys.py corrects the sequences."""
 import concurrent.futures
 import contextlib
 import logging
@@ -17,7 +19,7 @@ from . import APPLICATION, keys
 from .clusters import Cluster
 
 SEARCH_SECONDS = 3
-CLOSED_SECONDS = 10  # the longest time that the gate stays closed after the promotion
+CLOSED_SECONDS = 10  # the longest time that a promoted primary is kept out of the write Service
 POLL_SECONDS = 0.05
 
 logger = logging.getLogger(__name__)
@@ -43,7 +45,7 @@ def correct_sequences(settings: contract.Sharding) -> None:
 
 
 def is_promoted(server: Any) -> bool:
-    """Whether the promotion has ended. It asks PostgreSQL, because Patroni notices that up to a second late."""
+    """Whether the server has finished its promotion. This asks PostgreSQL, because Patroni notices up to a second late."""
     if server.role == "promoted":
         with contextlib.suppress(psycopg2.Error), sql.superuser() as cursor:
             return not sql.rows(cursor, "SELECT pg_is_in_recovery()")[0][0]
@@ -56,7 +58,7 @@ class Gate:
         self.is_closed = False
 
     def _settings(self) -> contract.Sharding | None:
-        """Returns the sharding settings, or None if no other cluster can have keys from this one."""
+        """Returns the sharding settings, or None if no keys need checking, as with no sharded tables or only one cluster."""
         try:
             settings = self._settings_of(self._ha).sharding
         except Exception:  # unreadable settings must not prevent a failover
@@ -65,7 +67,8 @@ class Gate:
         return settings if settings and settings.tables.sharded and len(settings.hosts) > 1 else None
 
     def close(self) -> None:
-        """Closes the gate. It stays closed if the member loses the election, and opens after its next promotion."""
+        """Keeps this member out of the write Service until it is promoted and its sequences are checked. If the member loses this election,
+        the gate stays closed until it wins a later one."""
         if not self.is_closed and self._settings() and not self._ha.is_standby_cluster() and not is_promoted(self._ha.state_handler):
             self.is_closed = True
             threading.Thread(target=self._open_after_promotion, name="keys", daemon=True).start()
@@ -74,7 +77,7 @@ class Gate:
         pool = concurrent.futures.ThreadPoolExecutor(1)
         try:
             while not is_promoted(self._ha.state_handler):
-                if self._ha.is_standby_cluster():  # a standby leader serves reads, and failover.py repairs its keys
+                if self._ha.is_standby_cluster():  # a standby region's leader must serve reads; failover.py repairs its sequences
                     return
                 time.sleep(POLL_SECONDS)
             if settings := self._settings():
@@ -88,7 +91,8 @@ class Gate:
 
 
 def install(ha_class: Any, store_class: Any, settings_of: Callable[[Any], contract.MemberSettings]) -> None:
-    """Patches Patroni's Ha and Kubernetes classes. Each renewal of the lock also writes the Service's address."""
+    """Patches Patroni in two places. Before Patroni tries to take the leader lock, the Gate is closed. While the Gate is closed, Patroni
+    leaves the write Service without an address. Patroni otherwise writes that address at each renewal of the lock."""
     gate: Gate | None = None
 
     def create(ha: Any) -> None:

@@ -1,5 +1,5 @@
-"""Keeps the sequences in `app` ahead of the shard keys that they have issued. A failover or a restore can set cluster 0 back while
-other clusters keep newer rows, and the sequences would then issue the keys of those rows again."""
+"""Keeps the sequences in the main database `app` ahead of the keys that the shards hold. A failover or a restore can lose the last writes
+of cluster 0, which has `app`, while other clusters keep newer rows. The sequences would then issue those rows' keys again."""
 import dataclasses
 import logging
 import time
@@ -14,9 +14,9 @@ from .clusters import Cluster, Clusters
 from .shared import shapes
 
 # These three limits are numbers of sequence values.
-HEADROOM = 10_000  # for keys that were issued and are not inserted yet
-UNCHECKED_SKIP = 100_000  # more than a standby that may be promoted can lack
-MOST_LOST = 100_000_000  # a key further ahead was chosen by the application
+HEADROOM = 10_000  # skipped beyond the newest key found, for keys that were issued but are not inserted yet
+UNCHECKED_SKIP = 100_000  # skipped if a shard's keys cannot be read; this exceeds what a sequence can lose in a failover
+MOST_LOST = 100_000_000  # shards are searched this far ahead of the sequence; a key beyond that is taken to be set by the application
 QUERY_SECONDS = 10
 RETRY_SECONDS = 30
 
@@ -30,12 +30,13 @@ class Key:
     sequence: sequences.Sequence
 
     def limited(self, values: int, divisor: int) -> int:
-        """Limits `values` to a fraction of the remaining ones, so that no correction exhausts a small sequence."""
+        """Returns `values`, but at most 1/`divisor` of the values that the sequence has left, so that no skip exhausts a small sequence."""
         return min(values, (self.sequence.end - self.sequence.last) // self.sequence.step // divisor)
 
 
 def of_app(app: Any, wanted: contract.Tables) -> list[Key]:
-    """Returns the keys from sequences, also those of shared tables, whose lost keys a shard's rows may still refer to."""
+    """Returns the integer key columns in the database `app` that get their values from a sequence. The tables that are replicated to every
+    shard (`sharding.copiedTables`) count too, because a shard may still refer to rows that `app` lost in a failover."""
     found = [*tables.with_key(app, wanted.sharded), *shapes.with_one_key(app, wanted)]
     return [Key(table, sequence) for table in found if table.key_type in tables.INTEGERS
             for sequence in sequences.of_tables(app, [table]).values() if sequence.column == table.key]
@@ -44,7 +45,7 @@ def of_app(app: Any, wanted: contract.Tables) -> list[Key]:
 def newest_in_shard(shard: Any, key: Key) -> int | None:
     """Returns the shard's newest key that is at or after the sequence's last value, or None."""
     table, sequence = tables.find(shard, key.table.name, key.table.key), key.sequence
-    if table is None or table.key_type not in tables.INTEGERS:  # a migration has not reached this shard
+    if table is None or table.key_type not in tables.INTEGERS:  # a schema migration has not run on this shard yet
         return None
     bounds = sorted((sequence.last, sequence.last + key.limited(MOST_LOST, 2) * sequence.step))
     shard.execute(f"SELECT {'max' if sequence.step > 0 else 'min'}({table.quoted_key}) FROM {table.quoted} "
@@ -64,7 +65,8 @@ def newest_in_cluster(cluster: Cluster, keys: list[Key]) -> list[tuple[Key, int]
 
 
 def skip(app: Any, key: Key, values: int, why: str) -> None:
-    """Skips whole steps, which keeps an interleaved sequence's remainder. Unlike ALTER SEQUENCE, it waits for no transaction."""
+    """Skips `values` values of the sequence. It moves by whole increments, because the shards' sequences may use the numbers in between
+    (sequences.py). It uses setval, because ALTER SEQUENCE would wait for open transactions."""
     if values > 0:
         name = key.sequence.name
         app.execute("SELECT setval(%s, nextval(%s) + %s)", (name, name, values * key.sequence.step))
@@ -72,7 +74,7 @@ def skip(app: Any, key: Key, values: int, why: str) -> None:
 
 
 def advance_past(app: Any, found: list[tuple[Key, int]]) -> None:
-    """Advances the sequences past the keys found. Each is read again, so that keys issued during the search cause no gap."""
+    """Advances the sequences past the keys found. It rereads each sequence, so that keys issued during the search cause no extra skip."""
     for key, newest in sorted(found, key=lambda one: -one[1] * one[0].sequence.step):
         last, was_called = sql.rows(app, f"SELECT last_value, is_called FROM {key.sequence.name}")[0]
         behind = -((last - newest) // key.sequence.step) + (not was_called)
@@ -86,7 +88,7 @@ def skip_unchecked(app: Any, keys: list[Key]) -> None:
 
 
 class Check:
-    """The mover's check of each cluster. It is repeated with each new session, because a server may have lost writes in between."""
+    """Advances the sequences past each cluster's keys. It checks again after a reconnect, because a failover may have lost writes."""
 
     def __init__(self) -> None:
         self._checked: dict[int, tuple[Cluster, Cluster, contract.Tables]] = {}
@@ -101,7 +103,7 @@ class Check:
         for number, cluster in clusters.reachable.items():
             subject = (clusters[0], cluster, wanted)
             is_due = self._checked.get(number) != subject or (number in self._failed and time.monotonic() >= self._failed[number][0])
-            if number == 0 or not is_due:  # the shards on cluster 0 share their WAL with `app`
+            if number == 0 or not is_due:  # shards on cluster 0 cannot be ahead, because they share their WAL with `app`
                 continue
             self._checked[number] = subject
             try:

@@ -1,4 +1,5 @@
-"""The size and the transactions a second of each shard, for the status. Not in the mover's thread: a move can take hours."""
+"""Measures each shard's size and transaction rate for the status. It does not share the thread that moves shards, as a move can take
+hours."""
 import contextlib
 import time
 from collections.abc import Mapping
@@ -9,7 +10,7 @@ from . import APPLICATION, records, tables
 from .clusters import Clusters
 
 EVERY_SECONDS = 15
-# A tag is an annotation and a change of it a status write, so small changes are not reported.
+# Relative changes below these are not reported, because each report rewrites a pod annotation and the status.
 SIZE_TOLERANCE, RATE_TOLERANCE = 0.05, 0.25
 
 
@@ -32,7 +33,7 @@ class Load:
         elif time.monotonic() >= self._next:
             self._next = time.monotonic() + EVERY_SECONDS
             self._clusters.refresh(settings.hosts)
-            with contextlib.suppress(Problem):  # a cluster has just gone
+            with contextlib.suppress(Problem):  # a cluster has just become unreachable
                 self._measure(settings)
 
     def _measure(self, settings: contract.Sharding) -> None:

@@ -1,4 +1,4 @@
-"""What every member of a sharded database does for the mover."""
+"""Prepares each database pod for shard moves: maintains the role that moves data, reports free space and drops stale replication slots."""
 import contextlib
 import os
 import shutil
@@ -10,7 +10,7 @@ from .. import logins, paths, sql
 from ..mover import access
 from . import MOVE, records
 
-FREE_BYTES = "scalableapp-free-bytes"  # a file beside the server's socket, which the mover reads by SQL
+FREE_BYTES = "scalableapp-free-bytes"  # a file in the socket directory; transfer.py reads it with pg_read_file() before a move
 EVERY_SECONDS = 10
 
 
@@ -26,14 +26,15 @@ def set_login(wanted: bool) -> None:
 
 
 def withdraw_pools() -> None:
-    """Removes the pool sizes from the routing, which outlasts `sharding`. The poolers would prefer them to their `poolSize`."""
+    """Removes the stored pool sizes once `sharding` is off. The poolers would otherwise keep using them instead of `poolSize`."""
     with sql.superuser() as cursor:
         if sql.rows(cursor, records.EXISTS)[0][0]:
             cursor.execute("UPDATE public.scalableapp_sharding SET routing = routing - 'pools' - 'appPool' WHERE routing ? 'pools'")
 
 
 def drop_slots_of_former_primary() -> None:
-    """Drops a move's slots on a standby. Patroni is set to leave logical slots alone, and the mover only reaches primaries."""
+    """Drops the replication slots that a shard move left on a former primary. Patroni ignores logical slots, and a move cleans up only on
+    the current primary."""
     with sql.superuser() as cursor, contextlib.suppress(errors.ObjectInUse, errors.UndefinedObject):
         cursor.execute("SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE pg_is_in_recovery() AND "
                        "(slot_name = %s OR slot_name ~ '^pg_[0-9]+_sync_[0-9]+_[0-9]+$')", (MOVE,))
@@ -56,7 +57,7 @@ class Member:
         if self._done_for == (is_sharded, is_primary) and (not is_sharded or time.monotonic() < self._next):
             return
         if is_sharded:
-            access.server("")  # writes the password file that subscriptions name
+            access.server("")  # called only to write the password file that replication subscriptions use
             report_free_space(self._data)
         if is_primary:
             set_login(is_sharded)

@@ -1,4 +1,4 @@
-"""The mover's requests to the poolers (operator/patroni/pooler/moves.py)."""
+"""The requests that a shard move sends to the poolers (operator/patroni/pooler/moves.py)."""
 import concurrent.futures
 import contextlib
 from collections.abc import Callable, Iterator
@@ -23,7 +23,8 @@ def ask_all(hosts: list[str], path: str, body: dict[str, Any]) -> dict[str, Any]
 
 
 def refresh(find: Finder, routing: str, names: int) -> list[str]:
-    """Returns the poolers that answer. Those that are ready must have this routing, and at least as many names."""
+    """Makes the poolers reread their routes, and returns the hosts that answer. `routing` is the ID of the expected routes, and `names` is
+    the expected number of databases. Raises Problem if a ready pooler does not answer, has other routes, or knows fewer databases."""
     try:
         poolers = find()
     except OSError as error:
@@ -39,7 +40,8 @@ def refresh(find: Finder, routing: str, names: int) -> list[str]:
 
 @contextlib.contextmanager
 def paused(hosts: list[str], name: str, clusters: list[int]) -> Iterator[None]:
-    """Pauses a shard's clients during the block. The pause only spares them an error; the fence is what protects their writes."""
+    """Makes the poolers hold back the clients of the shard `name` during the `with` block, so that a move causes them no errors. The pause
+    is not needed to protect writes, because the caller also closes the shard's old database to clients."""
     try:
         answers = ask_all(hosts, "/moves/pause", {"name": name})
         if len(answers) < len(hosts):

@@ -1,4 +1,4 @@
-"""`kubectl scalableapp sql --all-shards`: one query in every database that has shards, which sees each row once."""
+"""Implements `kubectl scalableapp sql --all-shards`: runs one query in every database that holds shards, so that no row counts twice."""
 import concurrent.futures
 import contextlib
 import json
@@ -15,22 +15,22 @@ from ..mover import Problem, catalog, some, source
 from . import APPLICATION, records, shard_name, split, tables
 from .clusters import Clusters
 
-MOST_ROWS = 10000  # the limit for each shard
+MOST_ROWS = 10000  # the row limit for each database
 QUERY_SECONDS = 60
 SWITCH_SECONDS = 10
 ATTEMPTS = 3
-FILTERED = "scalableapp_filtered"  # the alias of a scan that skips the rows of departed shards
+FILTERED = "scalableapp_filtered"  # the alias that limited_to() gives a table whose rows it filters
 
 
 def fetch(cursor: Any, query: str) -> list[Any]:
-    """Runs the query through a cursor, which takes a single statement, so the text cannot end the read-only transaction."""
+    """Runs the query through a PL/pgSQL cursor. A cursor takes one statement, so the query cannot add a COMMIT to leave read-only mode."""
     cursor.execute("CLOSE ALL; DO " + cursor.mogrify("%s", ("DECLARE answer refcursor := 'answer'; BEGIN OPEN answer FOR EXECUTE " +
                                                             cursor.mogrify("%s", (query,)).decode() + "; END",)).decode())
     return sql.rows(cursor, f"FETCH {MOST_ROWS + 1} FROM answer")
 
 
 def unfiltered_scans(node: Any) -> Iterator[tuple[str, str]]:
-    """The schema and the name of each table that a plan reads without the filter."""
+    """Yields the schema and the name of each table that an EXPLAIN plan reads without the filter of limited_to()."""
     if "Relation Name" in node and not node["Alias"].startswith(FILTERED):
         yield node["Schema"], node["Relation Name"]
     for child in node.get("Plans", ()):
@@ -38,8 +38,8 @@ def unfiltered_scans(node: Any) -> Iterator[tuple[str, str]]:
 
 
 def limited_to(cursor: Any, query: str, shards: list[int], count: int, wanted: contract.Tables) -> str:
-    """Returns the query for `app`, which keeps the rows of departed shards until the split ends. The name of each sharded table then
-    stands for the rows of `shards`. Refuses a query that could reach a table in another way."""
+    """Rewrites the query so that it sees only the rows of `shards`. While the original database `app` is being split into shards, it still
+    has the rows of the shards that have moved out. Refuses a query that could reach a sharded table without that filter."""
     sharded = tables.with_key(cursor, wanted.sharded)
     stand_ins = [f"{name} AS NOT MATERIALIZED (SELECT * FROM {qualified} {FILTERED} "
                  f"WHERE {table.shard_of(count)} = ANY('{split.array(shards)}'))"
@@ -63,7 +63,7 @@ def limited_to(cursor: Any, query: str, shards: list[int], count: int, wanted: c
 
 
 def query_one(host: str, database: str, query: str, part: tuple[list[int], int, contract.Tables] | None) -> dict[str, Any]:
-    """Runs the query in one database with the application's rights. `part` has the last arguments of limited_to()."""
+    """Runs the query in one database with the application's rights. `part`, if set, has the last three arguments of limited_to()."""
     try:
         connection = psycopg2.connect(host=host, dbname=database, user=logins.POOLER, password=logins.poolers_password(),
                                       connect_timeout=5, application_name="scalableapp-sql", client_encoding="UTF8")
@@ -84,7 +84,8 @@ def query_one(host: str, database: str, query: str, part: tuple[list[int], int, 
 
 
 def settled_map(clusters: Clusters, hosts: Mapping[str, contract.Hosts], count: int) -> list[records.Record]:
-    """Returns each shard's record once none is closed. During its switch, a shard's last writes may already be elsewhere."""
+    """Returns each shard's location. A shard that is switching to another cluster is closed to clients (FENCED), and its old copy may lack
+    the latest writes. So this first waits until no shard is closed."""
     deadline = time.monotonic() + SWITCH_SECONDS
     while True:
         clusters.refresh(hosts)
@@ -98,7 +99,7 @@ def settled_map(clusters: Clusters, hosts: Mapping[str, contract.Hosts], count: 
 
 
 def query_once(clusters: Clusters, hosts: Mapping[str, contract.Hosts], shards: list[records.Record], query: str) -> list[dict[str, Any]]:
-    """Runs the query in each database. All shards that are still in `app` share one run."""
+    """Runs the query once in each database that has shards. The shards that are not split off yet share the original database `app`."""
     in_app = [number for number, record in enumerate(shards) if record.is_in_app]
     wanted = split.requested(clusters[0]) if 0 < len(in_app) < len(shards) else None
     databases = {record.database: hosts[str(record.cluster)].write for record in shards}
@@ -112,7 +113,7 @@ def query_once(clusters: Clusters, hosts: Mapping[str, contract.Hosts], shards: 
 
 
 def query_all(clusters: Clusters, routing: dict[str, Any], query: str) -> dict[str, Any]:
-    """Runs the query in all shards, and again after an error if a shard has moved meanwhile."""
+    """Runs the query in all shards. If it fails anywhere and a shard has moved meanwhile, it is retried with the new locations."""
     hosts = {number: contract.parse(contract.Hosts, one) for number, one in routing["hosts"].items()}
     shards = settled_map(clusters, hosts, routing["logicalShards"])
     for _ in range(ATTEMPTS):

@@ -1,10 +1,13 @@
-"""The map of the shards. Each cluster records its own copies in its database `postgres`, so the map survives a deleted resource and
-returns with a restore. Of several copies, the one with the highest epoch counts.
+"""The shard map, which says which PostgreSQL cluster holds each shard. Each cluster has a Record for each copy of a shard that it holds.
+The records are in the cluster's database `postgres`, so they survive a deleted ScalableApp and are restored with a backup.
 
-    source:  unsplit or active > fenced > compared > dropped (`released`, for rows in `app`, until the split ends)
-                                       '> kept
-    target:  copying > active
-"""
+Moving a shard creates a new copy with the next `epoch`. Clients use the new copy once it is active. The states change in this order:
+
+    old copy: active -> fenced (closed to clients) -> compared (found equal to the new copy) -> dropped
+    new copy: copying -> active
+
+An old copy that differs or was not compared becomes `kept` and is not dropped. A shard whose rows are still in the unsharded database `app`
+is `unsplit`. Once the shard has moved out, that old record stays as `released` until all shards have left `app`."""
 import dataclasses
 from collections.abc import Iterable
 from typing import Any
@@ -13,9 +16,9 @@ from . import APPLICATION, number_of
 
 NEW, UNSPLIT, COPYING, ACTIVE, FENCED = "new", "unsplit", "copying", "active", "fenced"
 COMPARED, KEPT, RELEASED = "compared", "kept", "released"
-# Cluster 0 also records where every other database is, so that the map has no holes while a cluster is down.
+# For a shard on another cluster, cluster 0 keeps a record with this state and epoch. It locates the shard while the other cluster is down.
 ELSEWHERE, ELSEWHERE_EPOCH = "elsewhere", -1
-REPAIRED = "repaired"  # the routing's key for the last forced term whose map and keys the mover has repaired
+REPAIRED = "repaired"  # a key in the column `routing`: the term of the last forced region failover after which failover.py repaired the map
 
 CREATE = """
     CREATE TABLE public.scalableapp_shards (name text, epoch int, state text NOT NULL, peer int, note text NOT NULL DEFAULT '',
@@ -23,11 +26,11 @@ CREATE = """
     CREATE TABLE public.scalableapp_sharding (routing jsonb NOT NULL, tables jsonb, split jsonb, touched timestamptz);
     INSERT INTO public.scalableapp_sharding VALUES ('{}');
     GRANT SELECT ON public.scalableapp_shards, public.scalableapp_sharding TO app"""
-# A table on cluster 0 that records how many rows of each table of `app` each shard has taken.
+# A table on cluster 0 that records, per shard, how many rows the split has copied from each table of the unsharded database `app`.
 CREATE_MOVED_ROWS = """
     SET client_min_messages = warning;
     CREATE TABLE IF NOT EXISTS public.scalableapp_moved_rows (shard int PRIMARY KEY, counts jsonb NOT NULL)"""
-# The owner is checked, because PostgreSQL 14 lets every user create tables in this schema.
+# Tests whether the shard map's tables exist. A superuser must own them, because on PostgreSQL 14 any user could create fakes in `public`.
 EXISTS = ("SELECT count(*) = 2 FROM pg_class c JOIN pg_roles r ON r.oid = relowner WHERE rolsuper AND "
           "c.oid IN (to_regclass('public.scalableapp_shards'), to_regclass('public.scalableapp_sharding'))")
 READ = ("SELECT routing, (SELECT coalesce(json_agg(json_build_array(name, epoch, state, peer, note) ORDER BY name, epoch), '[]') "
@@ -40,7 +43,7 @@ class Record:
     name: str
     epoch: int
     state: str
-    peer: int | None = None  # the cluster at the other end of this copy's move
+    peer: int | None = None  # the number of the cluster that this copy is being moved to or from
     note: str = ""
 
     @property
@@ -49,7 +52,8 @@ class Record:
 
     @property
     def types_epoch(self) -> int:
-        """The last epoch in which the OIDs of the database's own types changed. A serving copy stores it in `note`."""
+        """The epoch of the last move that changed the OIDs of the database's user-defined types, or 0. An active or fenced copy stores it
+        in `note`."""
         return int(self.note) if self.state in (ACTIVE, FENCED) and self.note.isdigit() else 0
 
     @property
@@ -64,12 +68,12 @@ def parse(cluster: int, rows: list[list[Any]]) -> list[Record]:
 
 
 def hosts_in(routing: dict[str, Any], domain: str) -> dict[str, dict[str, str]]:
-    """Returns the routing's hosts with their domain replaced by `domain`, such as ".shop.svc"."""
+    """Returns the clusters' host names from `routing`, with their domain replaced by `domain`, such as ".shop.svc"."""
     return {number: {use: host.partition(".")[0] + domain for use, host in one.items()} for number, one in routing["hosts"].items()}
 
 
 def locate(records: Iterable[Record]) -> dict[str, Record]:
-    """Returns the copy that clients should use for each name. If only cluster 0 knows of it, its state is ELSEWHERE."""
+    """Returns, by database name, the copy that clients should use. Its state is ELSEWHERE if only cluster 0's pointer to it is known."""
     found: dict[str, Record] = {}
     for record in sorted(records, key=lambda one: one.epoch):
         if record.state == ELSEWHERE and record.peer is not None:

@@ -1,4 +1,4 @@
-"""The last part of `shards check`: the steps of a split, in a throw-away database with the first rows of each table."""
+"""The last part of the command `shards check`: tries the split into shards in a temporary database, with a sample of each table."""
 from typing import Any
 
 from .. import contract
@@ -8,7 +8,8 @@ from .clusters import Cluster
 
 
 def objections(first: Cluster, origin: Any, wanted: contract.Tables, count: int) -> list[str]:
-    """Rehearses a split. `origin` is a cursor in `app`, where only the mover's permission to read the tables of extensions changes."""
+    """Rehearses a split, and returns its problems. `origin` is a cursor in the unsharded database `app`. The rehearsal changes nothing in
+    that database, except that it grants read access to the tables of extensions."""
     original = first.database(APPLICATION)
     try:
         with trial.database(original, access.locale_of(first.cursor, APPLICATION)) as scratch:
@@ -26,7 +27,7 @@ def objections(first: Cluster, origin: Any, wanted: contract.Tables, count: int)
 
 
 def publish(cursor: Any, wanted: contract.Tables, count: int) -> list[str]:
-    """Publishes the tables as a real split does in `app`. Returns the tables that have rows to copy."""
+    """Creates the publication that a real split would need, as a test, and drops it again. Returns the tables whose rows a split copies."""
     filters = {}
     for table in tables.with_key(cursor, wanted.sharded):
         identity.widen(cursor, table)

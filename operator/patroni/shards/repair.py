@@ -1,4 +1,4 @@
-"""Finishes or undoes what an interrupted move has left, and drops old copies. It runs between moves, and acts only on the records."""
+"""Finishes or undoes interrupted shard moves, and drops a moved shard's old copy. It runs between moves. records.py has the states."""
 import logging
 import re
 
@@ -9,13 +9,14 @@ from .clusters import Cluster, Clusters
 from .records import Record
 
 HAS_DATA = (records.UNSPLIT, records.ACTIVE, records.FENCED, records.COMPARED, records.KEPT)
-DISCARDED = "0/0"  # in place of the position that has to be archived first
+# A special WAL position for which has_archived() is always true. It is stored for a shard's old copy that a user has discarded.
+DISCARDED = "0/0"
 
 logger = logging.getLogger(__name__)
 
 
 def has_archived(cluster: Cluster, position: str) -> bool:
-    """Whether the cluster has archived its WAL up to `position`. Until then a restore of the target would lack the shard."""
+    """Whether a move's target has archived its WAL up to `position`. Until then, a restore of that cluster would lack the moved shard."""
     if position == DISCARDED:
         return True
     last, needed = sql.rows(cluster.cursor, "SELECT last_archived_wal, pg_walfile_name(%s) FROM pg_stat_archiver", position)[0]
@@ -29,9 +30,10 @@ def abandon(clusters: Clusters, copy: Record) -> None:
 
 
 def supersede(clusters: Clusters, record: Record, newer: Record) -> None:
-    """Keeps the old copy of a committed move for a user to decide about, because the snapshot for the comparison is gone."""
+    """Closes the old copy of a shard whose move was interrupted after its commit. The old copy was never compared with the new one, so it
+    is kept until a user drops it."""
     origin = clusters[record.cluster]
-    if record.state != records.FENCED:  # the clusters were restored to moments on either side of the switch
+    if record.state != records.FENCED:  # the old copy is open again if its cluster was restored to a time before the move
         record = copies.close(origin, record, newer.cluster)
         if record.is_in_app:
             with split.opened(origin) as rows:
@@ -49,7 +51,9 @@ def release(clusters: Clusters, record: Record) -> None:
 
 
 def was_never_committed(clusters: Clusters, record: Record, others: list[Record]) -> bool:
-    """Whether the move was never committed, which only the target can say. After a restore, even a retired copy may be the newest."""
+    """Whether `record` is the old copy of a shard whose move to another cluster never committed, so that the copy must be reopened to
+    clients. Only the move's destination (`record.peer`) knows. Restoring that cluster from a backup can undo a commit, so even a COMPARED
+    or KEPT copy may qualify."""
     if record.state not in (records.FENCED, records.COMPARED, records.KEPT):
         return False
     if record.peer not in clusters.reachable:
@@ -71,7 +75,7 @@ def repair_record(clusters: Clusters, record: Record, settings: contract.Shardin
     newer = max((one for one in others if one.epoch > record.epoch and one.state in HAS_DATA), key=lambda one: one.epoch, default=None)
     if record.state == records.COPYING:
         if clusters.unreachable and any(one.state == records.KEPT and one.epoch == record.epoch - 1 for one in others):
-            return False  # this record is the evidence for reopening the kept copy, once all clusters answer
+            return False  # the COPYING record proves that the move never committed, which is needed to reopen the KEPT copy later
         abandon(clusters, record)
     elif newer is None:
         if not was_never_committed(clusters, record, others):
@@ -101,7 +105,7 @@ def finish_split(clusters: Clusters) -> bool:
 
 
 def repair_records(clusters: Clusters, settings: contract.Sharding) -> bool:
-    """Repairs the records, closed shards first. Returns True if it changed something, after which they have to be read again."""
+    """Makes one repair to the shard map, starting with FENCED shards. Returns True if it did, and the caller must then reread the map."""
     problems = []
     for record in sorted(clusters.records, key=lambda one: (one.state == records.COPYING, one.state != records.FENCED)):
         try:

@@ -1,4 +1,6 @@
-"""python3 -m shards.request check|split|discard|overwrite TABLE|sql QUERY: the plugin's verbs, on cluster 0's primary. Prints JSON."""
+"""Runs a sharding command of the kubectl plugin on the primary of PostgreSQL cluster 0, and prints the result as JSON.
+
+Usage: python3 -m shards.request check | split | discard | overwrite TABLE | sql QUERY"""
 import json
 import sys
 from typing import Any
@@ -17,12 +19,12 @@ def read_settings() -> tuple[dict[str, Any], dict[str, Any]]:
         found = sql.rows(cursor, records.EXISTS)[0][0] and sql.rows(cursor, "SELECT routing, tables FROM public.scalableapp_sharding")[0]
     if not found or not found[1]:
         raise Problem("the shards have no names yet: try again in a moment")
-    # A region that follows has the primary region's hosts. Without a domain, they are those of this namespace.
+    # In a standby region, this replicated table names the primary region's hosts. Dropping the domain makes them resolve to local Services.
     return {**found[0], "hosts": records.hosts_in(found[0], "")}, found[1]
 
 
 def check_shards(clusters: Clusters, count: int, tables: contract.Tables) -> dict[str, Any]:
-    """Checks the schema after the split. The first serving shard stands for all, because the mover reports schemas that differ."""
+    """Checks the schema after the split. One shard is enough, because differences between shards are reported separately."""
     serving = [record for name, record in records.locate(clusters.records).items()
                if number_of(name) is not None and record.state == records.ACTIVE]
     if not serving:
@@ -51,7 +53,7 @@ def check_schema(clusters: Clusters, count: int, tables: contract.Tables, then_s
 
 
 def discard(clusters: Clusters) -> dict[str, Any]:
-    """Marks the kept copies for the mover to drop, but only where a newer copy exists."""
+    """Lets the old copies of moved shards be dropped, by changing their state from KEPT to COMPARED. A shard's newest copy is untouched."""
     located = records.locate(clusters.records)
     kept = [record for record in clusters.records
             if record.state == records.KEPT and record.name in located and located[record.name].epoch > record.epoch]

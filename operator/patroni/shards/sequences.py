@@ -1,9 +1,9 @@
-"""Keeps the IDs of sharded tables distinct over all shards.
+"""Keeps the sequences of sharded tables from issuing the same ID in two shards, or in a shard and the unsharded database `app`.
 
-A bigint sequence with the step 1 is interleaved: `app` and every shard count in steps of their number, each with a remainder of its
-own. Any other step has to stay, because Hibernate and others take it for the size of a block, so there each shard gets a range.
-So does a loose sequence, which belongs to no column: `app` may use it too, and keeps its step.
-The sequence of a key is exhausted, because a key from it would mostly belong to another shard."""
+- A bigint sequence with step 1 is interleaved. With 2 shards its step becomes 3: `app` issues 1, 4, 7, and shard 0 issues 2, 5, 8.
+- Any other step must stay, because Hibernate and others use it as the size of a block of IDs. Each shard then gets its own range of values.
+- A loose sequence (one that belongs to no column) also gets a range per shard, because the database `app` may use it too.
+- Most values of the shard key's sequence would belong to other shards. In a shard it is therefore set to its end, so nextval fails."""
 import collections
 import dataclasses
 from collections.abc import Iterator
@@ -15,12 +15,12 @@ from . import APPLICATION
 from .tables import OF_OPERATOR, Table
 
 RANGE = 1 << 44  # the size of a shard's range; 256 ranges stay below 2^53, JavaScript's limit for exact integers
-HEADROOM = 1000  # values that a shard may issue after all shards were read and before its own sequence changes
+HEADROOM = 1000  # values to skip when a sequence is restarted, because the shards keep issuing values after their sequences were read
 
 
 @dataclasses.dataclass(frozen=True)
 class Sequence:
-    name: str  # quoted
+    name: str  # quoted for SQL
     table: str  # empty for a loose sequence, which belongs to no column
     column: str
     is_key: bool
@@ -37,7 +37,7 @@ class Sequence:
         return self.is_bigint and not self.is_key and not self.is_interleaved(count) and self.step > 0 and self.end > RANGE * (count + 1)
 
     def has_given_common_values(self, count: int) -> bool:
-        """Whether a shard's copy of the sequence was used before it got its remainder or its range."""
+        """Whether this shard's sequence issued values before it was made distinct from the other shards' sequences."""
         return self.was_called and (self.step == 1 if self.is_interleaved(count) else self.has_ranges(count) and self.last < RANGE)
 
 
@@ -59,7 +59,8 @@ def of_tables(cursor: Any, tables: list[Table]) -> dict[str, Sequence]:
 
 
 def narrow_ids(cursor: Any, tables: list[Table]) -> list[str]:
-    """The integer columns that look like IDs from a loose sequence: unique alone or with the key, and without another source."""
+    """Returns the int2 and int4 columns that the application may fill from a loose sequence (one that belongs to no column). That is
+    assumed if a column is unique, alone or with the shard key, and has neither a default nor a foreign key."""
     return [f"{table.name}.{column}" for table in tables for column, in sql.rows(cursor, """
         SELECT DISTINCT attname FROM pg_index JOIN pg_attribute a ON attrelid = indrelid AND attname <> %s
         WHERE indrelid = %s AND indisunique AND atttypid IN ('int2'::regtype, 'int4'::regtype) AND NOT atthasdef AND attidentity = ''
@@ -70,7 +71,8 @@ def narrow_ids(cursor: Any, tables: list[Table]) -> list[str]:
 
 
 def loose(cursor: Any, tables: list[Table]) -> dict[str, Sequence]:
-    """Returns the sequences without a column. Beside a narrow ID none counts as bigint, as a range would make its inserts fail."""
+    """Returns the sequences that belong to no column. If the application may store their values in an int2 or int4 column (narrow_ids()), a
+    shard's range of large values would overflow that column. All the sequences then get is_bigint=False, which rules out ranges."""
     found = sql.rows(cursor, f"""
         SELECT seqrelid::regclass::text, seqincrement, CASE WHEN seqincrement > 0 THEN seqmax ELSE seqmin END
         FROM pg_sequence, {catalog.RELATIONS} AND c.oid = seqrelid AND relname !~ %s AND pg_has_role(relowner, 'USAGE')
@@ -90,13 +92,13 @@ def in_shard(cursor: Any, tables: list[Table]) -> dict[str, Sequence]:
 
 
 def lacks_range(name: str) -> str:
-    """The objection to a loose sequence that an earlier release left without ranges."""
+    """Returns the error for a loose sequence that issued the same values in several shards. Older operator versions allowed that."""
     return (f"{name} gives the same values in several shards: make every column that stores them bigint, and run SELECT setval('{name}', "
             f"{RANGE} * (N + 1)) in each shard N. If only `app` uses it, run ALTER SEQUENCE ... OWNED BY a column of an unsharded table")
 
 
 def repeating(cursor: Any, tables: list[Table], count: int) -> Iterator[str]:
-    """Yields an objection for each sequence whose values cannot be made distinct. `cursor` is in `app` or in a shard."""
+    """Yields an error message for each sequence that would repeat values across shards. `cursor` is in the database `app` or a shard."""
     is_app = cursor.connection.info.dbname == APPLICATION
     for one in in_shard(cursor, tables).values():
         has_ranges = one.has_ranges(count)
@@ -116,7 +118,8 @@ def repeating(cursor: Any, tables: list[Table], count: int) -> Iterator[str]:
 
 
 def outside_interleaving(sequence: Sequence, shard: int, count: int) -> str:
-    """Returns the statement that a key's sequence or one with ranges needs in a shard, or an empty string."""
+    """Returns the SQL that prepares a non-interleaved sequence in a shard, or "" if nothing is left to do. The shard key's sequence is set
+    to its end, so that nextval fails. A sequence with ranges is moved to the start of this shard's range."""
     if sequence.is_key and not (sequence.last == sequence.end and sequence.was_called):
         return f"ALTER SEQUENCE {sequence.name} NO CYCLE RESTART WITH {sequence.end}; SELECT nextval({literal(sequence.name)})"
     if sequence.has_ranges(count) and sequence.last < RANGE:
@@ -130,14 +133,14 @@ def literal(text: str) -> str:
 
 
 def after_split(sequence: Sequence, shard: int, count: int) -> str:
-    """Returns the statement that separates a shard's copy of a sequence from the original in `app`, which keeps its own remainder."""
+    """Returns SQL after which a new shard's sequence shares no values with the database `app` or with the other shards."""
     if sequence.is_interleaved(count):
         return f"SELECT setval({literal(sequence.name)}, {sequence.last + shard + 1})"
     return outside_interleaving(sequence, shard, count)
 
 
 def corrections(in_app: Sequence | None, in_shards: dict[int, Sequence], count: int) -> dict[int, str]:
-    """Returns each shard's statements that make the values of a new or reset sequence distinct again."""
+    """Returns, by shard, the SQL that stops a newly created or reset sequence from issuing the same values in several shards."""
     steps = count + 1
     interleaved = {shard: one for shard, one in in_shards.items() if one.is_interleaved(count)}
     bases = collections.Counter((one.last - shard - 1) % steps for shard, one in interleaved.items() if one.step == steps)

@@ -1,4 +1,4 @@
-"""What has to exist before anything moves: the first records, empty shards, and what the poolers read."""
+"""Prepares a sharded database before any data moves: creates the shard map and empty shards, and stores the poolers' routing."""
 import hashlib
 import json
 
@@ -11,7 +11,8 @@ from .records import Record
 
 
 def name_shards(clusters: Clusters, settings: contract.Sharding) -> bool:
-    """Creates the shards' first records. Without tables to split the shards begin empty; otherwise every name leads to `app`."""
+    """Creates the first shard map, which says where each shard is. If there are no tables to split, the shards begin empty. Otherwise all
+    shards point to the unsharded database `app` until its rows are split among them."""
     first, count = clusters[0], settings.logical_shards
     present = [record for record in clusters.records if number_of(record.name) is not None]
     recorded = len({record.name for record in present})
@@ -24,7 +25,7 @@ def name_shards(clusters: Clusters, settings: contract.Sharding) -> bool:
     with first.connect(APPLICATION) as cursor:
         is_empty = settings.created_sharded or not catalog.tables(cursor)
     state = records.NEW if is_empty and not settings.tables.sharded else records.UNSPLIT
-    if state == records.NEW and clusters.unreachable:  # one of them may have the shards of an earlier cluster 0
+    if state == records.NEW and clusters.unreachable:  # an unreachable cluster may have shards that cluster 0 forgot in a data loss
         raise Problem(f"waiting for cluster {min(clusters.unreachable)}")
     with first.transaction():
         first.cursor.execute("DELETE FROM public.scalableapp_moved_rows")
@@ -50,7 +51,7 @@ def create_empty_shard(clusters: Clusters, settings: contract.Sharding) -> bool:
 
 
 def enrol_databases(clusters: Clusters, settings: contract.Sharding) -> bool:
-    """Records each new one of `database.databases`. Such a database is created on cluster 0, and moves from there."""
+    """Adds new entries of `database.databases` to the shard map. Each starts on cluster 0, and can move to another cluster later."""
     known = {record.name for record in clusters.records}
     found = sql.rows(clusters[0].cursor, "SELECT datname FROM pg_database WHERE datname = ANY(%s::name[])",
                      [name for name in settings.target if number_of(name) is None and name not in known])
@@ -82,7 +83,7 @@ def ensure_pooler_login(cluster: Cluster, owner: str) -> None:
 
 
 def publish_routing(clusters: Clusters, settings: contract.Sharding, repaired_term: int | None) -> str:
-    """Stores the routing on every cluster, so that a pooler can start while cluster 0 is down. Returns its ID."""
+    """Stores the poolers' routing settings on every cluster, so that a pooler can start while cluster 0 is down. Returns their hash."""
     owners = sorted({record.name for record in clusters.records if number_of(record.name) is None})
     routing = {"logicalShards": settings.logical_shards, "hosts": contract.encode(settings.hosts), "connections": settings.connections,
                "verifiers": dict(sql.rows(clusters[0].cursor, "SELECT rolname, rolpassword FROM pg_authid WHERE rolpassword IS NOT NULL "
@@ -97,7 +98,7 @@ def publish_routing(clusters: Clusters, settings: contract.Sharding, repaired_te
             ensure_pooler_login(cluster, owner)
         if clusters.routing[number] != routing:
             cluster.update("routing = %s", json.dumps(routing))
-    # The tables are stored for `shards check` and `shards split`, which run in a process of their own.
+    # Store the spec's table list for the commands `shards check` and `shards split`, which run in a separate process.
     if clusters[0].value("SELECT tables FROM public.scalableapp_sharding") != (tables := contract.encode(settings.tables)):
         clusters[0].update("tables = %s", json.dumps(tables))
     return str(routing["id"])

@@ -1,4 +1,4 @@
-"""What the first split does in the database `app`, which goes on serving the other shards and the unsharded tables."""
+"""The split moves the rows of the unsharded database `app` into shards. Meanwhile, `app` serves the rows that have not moved yet."""
 import contextlib
 import json
 import time
@@ -17,7 +17,7 @@ WRITERS_SECONDS = 1
 
 
 def requested(first: Cluster) -> contract.Tables | None:
-    """The tables that `shards split` was run for."""
+    """Returns the tables that `shards split` was run for, or None if no split was requested."""
     found = first.value("SELECT split FROM public.scalableapp_sharding")
     return None if found is None else contract.parse(contract.Tables, found)
 
@@ -28,7 +28,7 @@ def departed(first: Cluster) -> set[int]:
 
 
 def adopt_schema(first: Cluster, cursor: Any) -> None:
-    """Gives the fence's schema to the application's role. Earlier releases created it as a superuser."""
+    """Makes the application's role the owner of the schema with the split's functions. Older operators created it as a superuser."""
     if sql.rows(cursor, "SELECT FROM pg_namespace WHERE nspname = %s AND NOT pg_has_role(nspowner, 'USAGE')", SCHEMA):
         with first.connect_as_superuser(APPLICATION) as superuser:
             catalog.check_event_functions(superuser)
@@ -36,7 +36,7 @@ def adopt_schema(first: Cluster, cursor: Any) -> None:
 
 
 def strip_copy(target: Any, wanted: contract.Tables) -> list[Table]:
-    """Removes from a copy of the schema what the split has added to `app`. Returns the sharded tables."""
+    """Removes the helper triggers and indexes that a new shard got with the schema of the database `app`. Returns the sharded tables."""
     target.execute(f"SET client_min_messages = warning; DROP SCHEMA IF EXISTS {SCHEMA} CASCADE")
     sharded = tables.with_key(target, wanted.sharded)
     for table in sharded:
@@ -56,7 +56,7 @@ class Split:
         return tables.with_key(self._cursor, self._wanted.sharded)
 
     def filters(self, shard: int) -> dict[str, str]:
-        """The condition for the shard's rows, by quoted table."""
+        """Returns the SQL condition that selects the shard's rows, for each quoted table name."""
         return {leaf: f"{table.shard_of(self._count)} = {shard}" for table in self.sharded for leaf in table.leaves.values()}
 
     def copied(self) -> dict[int, str]:
@@ -66,7 +66,7 @@ class Split:
         return tables.bytes_per_shard(self._cursor, self.sharded, self._count) + tables.total_bytes(self._cursor, self.copied())
 
     def follow_spec(self, wanted: contract.Tables) -> None:
-        """Adopts a table that a migration has added during the split. Any other change is refused, as it would leave rows behind."""
+        """Adds to the split a table that was newly listed in `sharding.tables`. Raises Unfit for a change that would leave rows behind."""
         if found := check.objections(self._cursor, wanted, self._count, reads_rows=False):
             raise Unfit(found[0])
         if wanted == self._wanted:
@@ -98,14 +98,14 @@ class Split:
         protection.protect(target, protection.shared(target, self._wanted))
 
     def separate_sequences(self, target: Any, shard: int) -> None:
-        """Makes the shard's sequences issue distinct values. Call it after they were copied."""
+        """Makes the new shard's sequences issue values that no other shard issues. Call it after the sequences were copied."""
         found = sequences.in_shard(target, tables.with_key(target, self._wanted.sharded)).values()
         if commands := [command for sequence in found if (command := sequences.after_split(sequence, shard, self._count))]:
             target.execute("; ".join(commands))
 
     def fence(self, shards: set[int]) -> None:
-        """Makes `app` refuse the writes of these shards, in every transaction that has not written to the table yet. The triggers
-        are created once. After that only their function changes, which waits for no transaction of another shard."""
+        """Makes the database `app` refuse writes to these shards' rows. Transactions that have already written to the table may go on (see
+        await_writers). Once the triggers exist, a call only replaces the function `has_left` that they use, which needs no table lock."""
         adopt_schema(self._first, self._cursor)
         guards.define(self._cursor, "has_left(bigint)",
                       f"RETURNS boolean LANGUAGE sql STABLE AS $$SELECT $1 = ANY('{array(sorted(shards))}'::pg_catalog.int8[])$$")
@@ -120,7 +120,8 @@ class Split:
                     for row, events in (("new", "INSERT OR UPDATE"), ("old", "UPDATE OR DELETE"))))
 
     def await_writers(self) -> None:
-        """Waits for the transactions that wrote before the fence. Those of other shards count too, as they cannot be told apart."""
+        """Waits for the transactions that wrote to a sharded table before `fence` was called. Locks do not show which shard's rows were
+        written, so it waits for the writers of all shards."""
         def writers() -> dict[str, str]:
             return dict(sql.rows(self._cursor, "SELECT virtualtransaction, relation::regclass::text FROM pg_locks WHERE granted AND "
                                                "database = (SELECT oid FROM pg_database WHERE datname = current_database()) AND relation = "
@@ -134,13 +135,14 @@ class Split:
             time.sleep(0.01)
 
     def note_moved(self, shard: int, counts: dict[str, int]) -> None:
-        """Records how many rows the shard has taken from each table. The key is the OID, which outlives a rename."""
+        """Records how many rows were copied to the shard from each table. Tables are identified by OID, so that a rename does no harm."""
         by_oid = {oid: counts.get(leaf, 0) for table in self.sharded for oid, leaf in table.leaves.items()}
         self._first.cursor.execute("INSERT INTO public.scalableapp_moved_rows VALUES (%s, %s) ON CONFLICT (shard) DO UPDATE SET "
                                    "counts = excluded.counts", (shard, json.dumps(by_oid)))
 
     def _check_all_moved(self) -> None:
-        """Fails if rows got past the fence, as in a partition attached later. A shard without counts was discarded by a user."""
+        """Raises Unfit if the database `app` has more rows for a shard than note_moved() recorded as copied. That can happen if a partition
+        was attached after the copy. Shards without recorded counts are skipped."""
         moved = dict(sql.rows(self._first.cursor, "SELECT shard, counts FROM public.scalableapp_moved_rows"))
         for table in self.sharded:
             for oid, leaf in table.leaves.items():
@@ -150,7 +152,7 @@ class Split:
                                     f"their shards, and run SET {empty.SETTING} = off; TRUNCATE {leaf} in `app`")
 
     def finish(self) -> None:
-        """Empties the tables without a cascade, and without the application's TRUNCATE triggers."""
+        """Ends the split by truncating the sharded tables in the database `app`. It uses no CASCADE, and fires no TRUNCATE triggers."""
         if not (sharded := self.sharded):
             return
         adopt_schema(self._first, self._cursor)

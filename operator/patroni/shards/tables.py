@@ -1,4 +1,4 @@
-"""The tables of `sharding.tables` and `copiedTables`, as the database `app` has them."""
+"""Looks up the tables that `sharding.tables` and `sharding.copiedTables` name in PostgreSQL's catalog."""
 import contextlib
 import dataclasses
 import time
@@ -20,17 +20,17 @@ KEY_TYPES = (*INTEGERS, "text", "character varying", "uuid")
 
 @dataclasses.dataclass(frozen=True)
 class Table:
-    name: str  # as in the spec
+    name: str  # the name as the spec writes it
     oid: int
     quoted: str
-    leaves: dict[int, str]  # the tables that have its rows, quoted: itself, or its partitions
+    leaves: dict[int, str]  # the quoted names, by OID, of the tables that store the rows: this table, or its partitions
     key: str = ""
     quoted_key: str = ""
-    key_type: str = ""  # empty if the table has no such column
+    key_type: str = ""  # the type of the shard key; empty if the table has no such column
 
     def shard_of(self, count: int, row: str = "") -> str:
-        """SQL for the shard of a row. operator/cli/database/shards_view.h has the same in C++. A publication's filter may have no cast
-        through text, so the input and output functions are called by name."""
+        """Returns SQL that computes a row's shard number, as operator/cli/database/shards_view.h does in C++. It calls functions such as
+        textin() in place of casts, because PostgreSQL forbids casts through text in a publication's row filter."""
         key = row + self.quoted_key
         if self.key_type in INTEGERS:
             return f"mod(mod({key}, {count}) + {count}, {count})"
@@ -54,7 +54,6 @@ def find(cursor: Any, name: str, key: str = "") -> Table | None:
 
 
 def sharded(cursor: Any, wanted: Iterable[contract.ShardedTable]) -> list[Table]:
-    """Returns the sharded tables that exist."""
     return [table for one in wanted if (table := find(cursor, one.name, one.key))]
 
 
@@ -76,7 +75,7 @@ def with_key(cursor: Any, wanted: Iterable[contract.ShardedTable]) -> list[Table
 
 
 def others(cursor: Any, known: list[Table]) -> dict[int, str]:
-    """Returns the quoted names of all other tables and their partitions, without the tables of a chaos run."""
+    """Returns the quoted names, by OID, of all tables and partitions other than `known` and the chaos tool's `scalableapp_*` tables."""
     return dict(sql.rows(cursor, f"SELECT c.oid, c.oid::regclass::text FROM {catalog.RELATIONS} AND relkind IN ('r', 'p') AND "
                                  "relname !~ %s AND coalesce(pg_partition_root(c.oid), c.oid) <> ALL(%s::oid[]) ORDER BY 2",
                          OF_OPERATOR, [table.oid for table in known]))
@@ -92,14 +91,15 @@ def materialized_views(cursor: Any, oids: Iterable[int]) -> set[int]:
 
 
 def has_rows(cursor: Any, table: str) -> bool:
-    """Whether the table has rows. If the mover may not read the table, its size decides."""
+    """Whether the table has rows. Without the privilege to read the table, any size above zero counts as rows."""
     is_hidden, size = sql.rows(cursor, "SELECT NOT has_table_privilege(oid, 'SELECT'), pg_relation_size(oid) "
                                        "FROM pg_class WHERE oid = %s::regclass", table)[0]
     return bool(size if is_hidden else sql.rows(cursor, f"SELECT FROM {table} LIMIT 1"))
 
 
 def alter(cursor: Any, table: str, command: str, attempts: int = 3) -> None:
-    """Runs DDL with a short lock timeout, because writers queue behind a waiting statement. Autovacuum gives way after a second."""
+    """Runs DDL with a short lock timeout, because writers queue behind a waiting statement. The timeout is longer while autovacuum runs,
+    because autovacuum gives up its lock only after a second."""
     try:
         for attempt in range(attempts):
             time.sleep(attempt)

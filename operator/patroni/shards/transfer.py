@@ -1,5 +1,6 @@
-"""One attempt to move a database, or a shard's rows of `app`, to a cluster. If it ends early for any reason, repair.py finishes or undoes
-it from the records. A copy is never resumed, because a failover loses its slot."""
+"""One attempt to move a shard to another PostgreSQL cluster by logical replication. The shard is a whole database, or some rows of the
+unsharded database `app`. If the attempt ends early for any reason, repair.py finishes or undoes it from the shard map (records.py). Copying
+never resumes, because a failover loses the replication slot."""
 import contextlib
 import dataclasses
 import logging
@@ -17,8 +18,8 @@ from . import MOVE, copies, identity, member, number_of, poolers, records, split
 from .clusters import Cluster, Clusters
 from .records import Record
 
-SWITCH_SECONDS = 3  # from the pause to the commit; the poolers wait longer
-TARGET_SECONDS = 20  # for all of the target's answers before the commit
+SWITCH_SECONDS = 3  # the time limit from pausing the clients to committing the move; the poolers' own limit is longer
+TARGET_SECONDS = 20  # how long a hanging destination cluster may delay the switch before its connections are cut
 MOST_ERRORS = 5
 LONGEST_RETRY_SECONDS = 30
 NO_STANDBY = "cluster {} has no synchronous standby: the move goes on when one is back"
@@ -32,14 +33,15 @@ class Interrupted(Exception):
 
 @dataclasses.dataclass
 class Supervisor:
-    report: Callable[[str, str], None]  # takes the step and a problem; raises Interrupted before the switch
+    report: Callable[[str, str], None]  # publishes the step and any problem; raises Interrupted to cancel the move before the switch
     find_poolers: Callable[[], list[str]]
-    has_two_regions: Callable[[], bool]  # a region may come or go during a long copy
+    has_two_regions: Callable[[], bool]  # a function, because a region may be added or removed during a long copy
 
 
 @dataclasses.dataclass
 class End:
-    """One of the two databases of a move. Only `cursor` may touch the application's objects (mover/access.py)."""
+    """The old or the new database of a move. Use only `cursor` for the application's objects. Touching one can run the application's
+    functions, which must not run as `superuser` (mover/access.py)."""
     database: access.Database
     cursor: Any
     superuser: Any
@@ -50,7 +52,7 @@ class End:
 
 
 def await_standbys(cluster: Cluster, seconds: float) -> bool:
-    """Waits until the standbys have replayed what the primary has, which reads through DATABASE_SHARD_RO_URL need."""
+    """Waits until the standbys have replayed the primary's current WAL, so that reads through DATABASE_SHARD_RO_URL find the moved data."""
     position, deadline = cluster.value("SELECT pg_current_wal_flush_lsn()"), time.monotonic() + seconds
     while sql.rows(cluster.cursor, "SELECT FROM pg_stat_replication WHERE state = 'streaming' AND replay_lsn < %s AND NOT EXISTS "
                                    "(SELECT FROM pg_replication_slots WHERE active_pid = pid AND slot_type = 'logical')", position):
@@ -125,7 +127,8 @@ class Transfer:
                 twins.require_crossed(cluster)
 
     def _await_fence_in_other_region(self) -> None:
-        """Waits until the other region has flushed the fence. A standby reports that at once, and replays it before any promotion."""
+        """Waits until the other region has flushed the fence, which is the commit that closes the shard's old database to clients. The
+        region need not have replayed it, because a standby replays all flushed WAL before it is promoted."""
         if self._supervisor.has_two_regions():
             twins.require_crossed(self._origin, "flush_lsn")
 
@@ -136,7 +139,7 @@ class Transfer:
         identity.ensure_any(old.cursor, list(self._whole_tables(old)))
         if self._split:
             self._split.prepare_source()
-        stored = schema.storage(old.cursor)  # first, so that a table which is created from here on makes the copy start again
+        stored = schema.storage(old.cursor)  # read before the schema is copied, so that a table created meanwhile restarts the move
         filters = {**dict.fromkeys(self._whole_tables(old).values(), "true"), **(self._split.filters(self._shard) if self._split else {})}
         copied = schema.copy(old.cursor, old.database.as_superuser, new.database)
         schema.keep_reviewed_functions(old.superuser, new.superuser)
@@ -144,17 +147,18 @@ class Transfer:
         if self._split:
             self._split.prepare_target(new.cursor, self._shard)
         self._baseline = schema.Baseline.of(stored, copied, new.database.as_superuser)
-        contents.carried_extension_tables(old.cursor, new.cursor, whole=not self._split)  # refuses what the copy lacks
+        contents.carried_extension_tables(old.cursor, new.cursor, whole=not self._split)  # fails if the copy lacks an extension's table
         source.unpublish(old.superuser, MOVE)
         source.publish(old.cursor, MOVE, filters)
         access.ensure_replicator(self._origin.cursor, old.database.owner)
         source.create_slot(old.superuser, MOVE)
-        # The subscriber's commits wait for no standby: a failover ends the attempt, and the activation waits for all earlier WAL.
+        # The subscriber commits without waiting for a standby. That is safe: a failover aborts the move, and the final commit in
+        # copies.activate() does wait for a standby.
         replication.subscribe(new.superuser, MOVE, old.database.as_replicator.conninfo(), new.database.owner,
                               "streaming = off, synchronous_commit = off")
 
     def _origin_lacks_standby(self) -> bool:
-        """Whether the origin lacks its standby. Any replication client may then acknowledge commits, including a subscriber."""
+        """Whether the source cluster lacks its synchronous standby. This move's subscriber could then acknowledge commits in its place."""
         return bool(self._origin.value("SHOW synchronous_standby_names") == "*")
 
     def _await_standby_of_origin(self, new: End, step: str) -> None:
@@ -184,7 +188,7 @@ class Transfer:
         new.cursor.execute("SET client_min_messages = error; ANALYZE")
 
     def _catches_up(self, position: str, deadline: float) -> bool:
-        """Waits until the subscriber has applied `position`. It reports a position as written only after applying all before it."""
+        """Waits until the subscriber has applied `position`. write_lsn shows that, because a subscriber advances it only after applying."""
         while not sql.rows(self._origin.cursor, "SELECT FROM pg_stat_replication JOIN pg_replication_slots ON active_pid = pid "
                                                 "WHERE slot_name = %s AND write_lsn >= %s", MOVE, position):
             if time.monotonic() > deadline:
@@ -197,7 +201,7 @@ class Transfer:
             raise Problem("the copy is still catching up with the writes")
 
     def _prepare_switch(self, old: End, new: End) -> None:
-        """Does everything that may take long while the clients are still served."""
+        """Does the slow work of the switch in advance, before the clients are paused."""
         seen = contents.versions(old.cursor)
         self._catch_up()
         self._unreplicated.update(old.cursor, new.cursor, seen)
@@ -205,7 +209,7 @@ class Transfer:
         self._restrictions = restrictions.read(old.cursor, old.database.owner, new.superuser, new.database.owner)
         if self._split:
             self._split.await_writers()
-        self._target.flush()  # a target that lacks its synchronous standby blocks here, and not in the commit
+        self._target.flush()  # waits for the synchronous standby now, so that a missing one does not prolong the clients' pause
         self._await_other_region()
         if not await_standbys(self._target, SWITCH_SECONDS):
             raise Problem(f"a standby of cluster {self._target.number} is behind")
@@ -245,7 +249,7 @@ class Transfer:
                     self._complete_copy(old, new, deadline)
                     self._finish_copy(new)
             except (Problem, psycopg2.Error):
-                copies.reopen(self._origin, fenced)  # the commit was never sent, so the target need not answer
+                copies.reopen(self._origin, fenced)  # safe, because copies.activate() has not opened the new copy yet
                 raise
             copies.activate(self._target, copy, copy.epoch if has_new_types else self._record.types_epoch)
             with contextlib.suppress(errors.OperationalError):
@@ -280,7 +284,7 @@ class Transfer:
             self._unreplicated.check_current(old.cursor)
 
     def _copy_sequences(self, old: End, new: End) -> None:
-        old.cursor.execute("SET lock_timeout = '500ms'")  # another shard's transaction may have locked one
+        old.cursor.execute("SET lock_timeout = '500ms'")  # another shard's transaction may have locked a sequence
         try:
             contents.copy_sequences(old.cursor, new.cursor)
         finally:

@@ -1,10 +1,11 @@
-"""What the other region has of a move. Each cluster has a link of its own, so a forced failover can find them at different moments.
-Three waits keep every such combination repairable:
+"""Waits until a step of a shard move has "crossed", that is, has been replicated to the other region.
 
-    before the pause       all clusters have crossed, so the other region has every earlier move, and this copy
-    before the activation  the fence has crossed, so it never has two open copies
-    before the drop        the activation has crossed, so it never has none
-"""
+A move copies a shard to another PostgreSQL cluster, closes the old copy to clients, opens the new copy, and drops the old one. Each cluster
+replicates separately, so after a forced failover one may be further into the move than another. Three waits keep that repairable:
+
+  before clients are paused       wait for all clusters, so that the other region has every earlier move and the shard's new copy
+  before the new copy opens       wait for the closing of the old copy, so that the other region never has two open copies
+  before the old copy is dropped  wait for the opening of the new copy, so that the other region is never left without a copy"""
 import time
 
 from .. import sql
@@ -16,7 +17,7 @@ SECONDS = 3
 
 
 def has_crossed(cluster: Cluster, column: str = "replay_lsn") -> bool:
-    """Waits until the twin has the cluster's present WAL. Returns False after the timeout, or at once if it is not connected."""
+    """Waits until the other region has the cluster's current WAL. Returns False on timeout, or at once if it is not connected."""
     position, deadline = cluster.value("SELECT pg_current_wal_flush_lsn()"), time.monotonic() + SECONDS
     query = f"SELECT {column} >= %s FROM pg_stat_replication WHERE application_name = %s"
     while (found := sql.rows(cluster.cursor, query, position, SLOT)) and time.monotonic() < deadline:

@@ -1,4 +1,4 @@
-"""Finds the unique and exclusion rules of a sharded table that hold only within each shard."""
+"""Finds the unique and exclusion constraints ("rules") of a sharded table that PostgreSQL can enforce only within each shard."""
 from collections.abc import Collection
 from typing import Any
 
@@ -7,7 +7,7 @@ from ..mover import catalog
 from . import tables
 from .tables import Table
 
-# Each rule with the columns that it compares for equality. The index of a partition counts unless it is part of the table's.
+# Selects each unique or exclusion index with the columns that it compares for equality. It skips the partitions of a parent's index.
 RULES = """
     SELECT relname, ARRAY(
         SELECT attname::text FROM unnest((indkey::int2[])[0:indnkeyatts - 1]) WITH ORDINALITY AS part (number, place)
@@ -16,8 +16,8 @@ RULES = """
     FROM pg_index JOIN pg_class c ON c.oid = indexrelid LEFT JOIN pg_constraint x ON conindid = indexrelid AND contype = 'x'
     WHERE indrelid = ANY(%s::oid[]) AND (indisunique OR indisexclusion) AND indisvalid AND NOT relispartition AND relname !~ %s
     ORDER BY 1"""
-# The sets of columns whose values are in one shard only: a generated ID, and a foreign key to a sharded table. The sequence and the
-# other table have their own checks.
+# Selects the column sets whose values cannot repeat in another shard: generated IDs, and foreign keys to sharded tables. A unique
+# constraint that includes such a set holds across all shards. Other code checks the IDs' sequences and the referenced tables themselves.
 IN_ONE_SHARD = rf"""
     SELECT ARRAY[attname::text] FROM pg_attribute a LEFT JOIN pg_attrdef ON adrelid = attrelid AND adnum = attnum
     WHERE attrelid = %(table)s AND (
@@ -28,7 +28,7 @@ IN_ONE_SHARD = rf"""
 
 
 def within_shard(cursor: Any, table: Table, sharded: Collection[Table]) -> list[str]:
-    """Returns the index names, without the schema, of the table's rules that hold only within each shard."""
+    """Returns the index names, without the schema, of the table's unique and exclusion constraints that hold only within each shard."""
     rules = [(name, set(columns)) for name, columns in sql.rows(cursor, RULES, [table.oid, *table.leaves], tables.OF_OPERATOR)
              if table.key not in columns]
     if not rules:

@@ -1,4 +1,5 @@
-"""Keeps up the rules of a sharded database after migrations and changes of `sharding.tables`, and finds what it cannot correct."""
+"""Inspects the shards periodically, and after a schema migration or a change of `sharding.tables`. Gives each sharded table a constraint
+that rejects other shards' rows, keeps sequences from issuing the same ID in two shards, and reports the problems that it cannot correct."""
 import time
 from collections.abc import Callable
 from typing import Any
@@ -13,9 +14,9 @@ from .shared import protection
 
 EVERY_SECONDS = 60
 RETRY_SECONDS = 5
-MOST_SHARE_OF_TIME = 0.05  # with hundreds of shards, a pass takes seconds
+MOST_SHARE_OF_TIME = 0.05  # the largest share of time spent on checks; with hundreds of shards, one pass takes seconds
 INCOMPLETE, BROKEN = "ShardNotChecked", "ShardRuleBroken"
-# Outlines the schema by names and types. Partitions are left out, because each shard creates them at its own time.
+# A query that lists a database's columns, indexes and constraints. It skips partitions, which shards create at different times.
 OUTLINE = f"""
     WITH r AS (SELECT c.oid, c.oid::regclass::text AS name, relkind FROM {catalog.RELATIONS} AND NOT relispartition AND relname !~ %(own)s)
     SELECT concat(name, '.', attname, ' ', format_type(atttypid, atttypmod), CASE WHEN attnotnull THEN ' NOT NULL' END)
@@ -32,24 +33,26 @@ def alter_sequences(cursor: Any, commands: list[str]) -> None:
 
 
 class Pass:
-    """One inspection of `app` and of every shard that has left it."""
+    """One inspection of the unsharded database `app` and of every shard that has been split off from it."""
 
     def __init__(self, clusters: Clusters, settings: contract.Sharding, spared: set[str] | None) -> None:
-        """`spared` is the attribute of that name from the last complete pass, or None if there was none."""
+        """`spared` is the set of sequences that the last complete pass left unchanged (see `self.spared`), or None without such a pass."""
         self._clusters, self._wanted, self._count = clusters, settings.tables, settings.logical_shards
-        self._may_change = not settings.hold  # a migration may be halfway through its steps
+        self._may_change = not settings.hold  # `hold` names a schema migration that may be half done, so nothing is changed then
         self._located = {number: record for name, record in records.locate(clusters.records).items()
                          if (number := number_of(name)) is not None and record.state == records.ACTIVE}
         self._is_splitting = any(record.is_in_app for record in clusters.records)
         self._was_split = split.requested(clusters[0]) is not None
-        self._first: tuple[str, set[str]] | None = None  # a database and its outline
+        self._first: tuple[str, set[str]] | None = None  # the name and OUTLINE result of the first database; the others must match it
         self._in_app: dict[str, sequences.Sequence] = {}
         self._in_shards: dict[str, dict[int, sequences.Sequence]] = {}
         self._spared_before = spared
-        # Loose sequences that were in use without a range when the mover began. Their values may go to a column that is too small for one.
+        # Sequences that can issue the same values in several shards, but that this pass does not correct. They are already in use and
+        # belong to no column, so it is unknown where their values are stored. The correction gives each shard a range of very large values,
+        # which could overflow such a column.
         self.spared: set[str] = set()
-        self.repeated: list[str] = []  # the objections to IDs that several shards gave before this pass
-        self.findings: dict[str, str] = {}  # the first finding for each reason
+        self.repeated: list[str] = []  # messages about sequences that issued the same IDs in several shards
+        self.findings: dict[str, str] = {}  # the first message for each reason, such as INCOMPLETE
 
     def run(self) -> None:
         if not self._located:
@@ -72,7 +75,7 @@ class Pass:
             self._visit(self._located[number].cluster, shard_name(number), lambda cursor: alter_sequences(cursor, of_shard))
 
     def broken_rules(self) -> list[str] | None:
-        """Returns the objections of `shards check` to the first shard and to `app`. None: they could not be read."""
+        """Returns the sharding rules that the first shard or the database `app` violates, or None if they could not be checked."""
         if not self._located or not self._wanted.sharded:
             return []
         first = self._located[min(self._located)]
@@ -142,14 +145,16 @@ class Pass:
 class Upkeep:
     def __init__(self) -> None:
         self.findings: tuple[contract.Finding, ...] = ()
-        self._broken: list[str] = []  # the newest first, because the status has room for one
+        self._broken: list[str] = []  # the violated sharding rules; newest first, because the status shows only the first
         self._spared: set[str] | None = None
-        self._repeated: list[str] = []  # only one pass can see these, so they stay until the next migration or change of `tables`
+        # Messages about duplicate IDs. The pass that finds them also corrects the sequence, so later passes cannot find them again. They
+        # are therefore kept until the next migration or change of `sharding.tables`.
+        self._repeated: list[str] = []
         self._done_for = ""
         self._next = 0.0
 
     def follow(self, clusters: Clusters, settings: contract.Sharding) -> None:
-        """Runs a pass at once when the spec's tables change or a migration has ended, and otherwise now and then for other DDL."""
+        """Inspects the shards (see Pass): at once if `sharding.tables` has changed or a migration has ended, and otherwise periodically."""
         wanted = "" if settings.hold else repr([settings.tables, settings.migration_is_due,
                                                 any(record.is_in_app for record in clusters.records)])
         is_new, self._done_for = wanted not in ("", self._done_for), wanted
@@ -162,7 +167,7 @@ class Upkeep:
         if not clusters.unreachable and INCOMPLETE not in one.findings:
             self._spared = one.spared
         self._repeated += [text for text in one.repeated if text not in self._repeated]
-        # Until its migration has run, a release's `tables` do not fit the schema. The last result stays meanwhile.
+        # The rules are not checked while a schema migration is pending, because `sharding.tables` may name tables that it will create.
         if not (settings.hold or settings.migration_is_due) and (broken := one.broken_rules()) is not None:
             self._broken = [text for text in broken if text not in self._broken] + [text for text in self._broken if text in broken]
         if listed := [*self._repeated[:1], *self._broken]:

@@ -1,4 +1,4 @@
-"""The part of `shards check` that finds the statements which run today and would fail after the split."""
+"""The part of `shards check` that finds the application's SQL statements that would fail once the database is split into shards."""
 import contextlib
 import dataclasses
 import hashlib
@@ -17,7 +17,7 @@ from ..guard.member import BASELINE
 from ..mover import catalog, some
 from . import APPLICATION, sequences, tables
 
-FORGOTTEN = "forgotten-statements.json"  # a file below paths.WORK
+FORGOTTEN = "forgotten-statements.json"
 MOST_LISTED = 20
 LONGEST_TEXT = 200
 REMEDY = ("change these in a release; to list them again only when they run again: `kubectl scalableapp shards check NAME "
@@ -29,12 +29,12 @@ LOCKS = "SELECT relation, mode = 'RowExclusiveLock' FROM pg_catalog.pg_locks WHE
 
 @dataclasses.dataclass
 class Report:
-    failing: list[str] = dataclasses.field(default_factory=list)  # the last entry is the remedy
+    failing: list[str] = dataclasses.field(default_factory=list)  # the statements that would fail, followed by one entry with the remedy
     unchecked: list[str] = dataclasses.field(default_factory=list)
 
 
 class Judge:
-    """Decides whether a statement would fail after the split. `cursor` is the owner's, in `app`."""
+    """Decides whether a statement would fail after the split into shards. `cursor` is connected to the database `app` as its owner."""
 
     def __init__(self, cursor: Any, wanted: contract.Tables) -> None:
         self._cursor, self._path = cursor, commit_check.search_path(cursor)
@@ -45,7 +45,7 @@ class Judge:
         found = sql.rows(cursor, f"SELECT nspname, relname, c.oid, relkind = 'v' FROM {catalog.RELATIONS} AND relkind IN ('r', 'p', 'v')")
         self._oids = {(schema, name): oid for schema, name, oid, _ in found}
         self._relevant = {name for _, name, oid, is_view in found if is_view or oid in self._sharded}
-        # For each table whose key has a sequence, the key and all columns in their order.
+        # For each sharded table whose shard key comes from a sequence: the key column, and all columns in order.
         self._generated = {table.oid: (table.key, self._columns(table.oid)) for table in sharded
                            if any(one.is_key for one in sequences.of_tables(cursor, [table]).values())}
         self.examined = self.unprepared = 0
@@ -55,12 +55,11 @@ class Judge:
                                                          "NOT attisdropped ORDER BY attnum", oid)]
 
     def _find(self, schema: str, name: str) -> int:
-        """Returns the OID of a table or view, or 0 if there is none."""
         schemas = [schema] if schema else texts.listed_names(self._path)
         return next((self._oids[one, name] for one in schemas if (one, name) in self._oids), 0)
 
     def _locks(self, text: str) -> list[tuple[int, bool]] | None:
-        """Returns the statement's relations, also those below views, and whether it writes to each. None: PREPARE refuses it."""
+        """Returns each relation that the statement uses, also through views, and whether it writes to it. Returns None if PREPARE fails."""
         if not (query := texts.for_prepare(text)):
             return None
         self._cursor.execute("BEGIN; SET LOCAL lock_timeout = '1s'; SELECT set_config('search_path', %s, true)", (self._path,))
@@ -99,7 +98,7 @@ class Judge:
 
 
 def excerpt(text: str) -> str:
-    """Returns one line without the first list of columns, and without the constants that pg_stat_statements keeps in DO and CALL."""
+    """Shortens a statement to one line, and hides string constants, because pg_stat_statements does not remove them from DO and CALL."""
     text = " ".join(re.sub(r"(?s)/\*.*?\*/|--[^\n]*", " ", re.sub(r"'(?:[^']|'')*+'", "'...'", text)).split())
     if len(text) > LONGEST_TEXT:
         text = re.sub(r"(?i)^(select) .*? (from) ", r"\1 ... \2 ", text)
@@ -124,8 +123,9 @@ def of_standbys(unchecked: list[str]) -> list[statements.Seen]:
 
 
 def not_forgotten(calls: Mapping[str, int], period: list[float], forget: bool) -> dict[str, int]:
-    """Returns the calls since `--forget-statements`. The statistics are not reset, because the guard of migrations needs them.
-    period: identifies the moment from which `calls` count."""
+    """Returns how often each statement has run since the user's last `shards check --forget-statements`. That flag (`forget`) saves the
+    current counts, and later checks subtract them. It cannot reset pg_stat_statements, which the check of schema migrations also reads.
+    `period` changes whenever `calls` restart from zero, and the saved counts are then ignored."""
     keys = {text: hashlib.sha256(text.encode()).hexdigest() for text in calls}
     if forget:
         paths.write_private(FORGOTTEN, json.dumps({"period": period, "calls": {keys[text]: count for text, count in calls.items()}}))
@@ -133,12 +133,13 @@ def not_forgotten(calls: Mapping[str, int], period: list[float], forget: bool) -
     with contextlib.suppress(FileNotFoundError), open(os.path.join(paths.WORK, FORGOTTEN), encoding="utf-8") as file:
         if (noted := json.load(file))["period"] == period:
             before = noted["calls"]
-    # A count falls when a member loses its entry, and then nothing says which calls are new.
+    # If a count has fallen, a database pod has lost its statistics for the statement, so all the statement's calls count as new.
     return {text: count - old if count > old else count for text, count in calls.items() if count != (old := before.get(keys[text], 0))}
 
 
 def check(cursor: Any, wanted: contract.Tables, forget: bool) -> Report:
-    """Checks the recorded statements, on the primary of cluster 0. `cursor` is the owner's, in `app`."""
+    """Checks whether the statements that pg_stat_statements has recorded would fail after sharding. It runs on the primary of the
+    application's first database cluster (cluster 0), with `cursor` connected to the database `app` as its owner."""
     with sql.superuser() as own:
         recorder = statements.Recorder(os.path.join(os.path.dirname(sql.rows(own, "SHOW data_directory")[0][0]), BASELINE))
     period = recorder.period()

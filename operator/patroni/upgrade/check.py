@@ -1,5 +1,5 @@
-"""python3 -m upgrade.check SETTINGS: upgrades a temporary copy of the running database, and then takes a backup. A real upgrade finds
-what `pg_upgrade --check` does not, such as a view that calls a removed function."""
+"""python3 -m upgrade.check SETTINGS: rehearses a major upgrade on a temporary copy of the running database, and then takes a backup. The
+rehearsal finds problems that `pg_upgrade --check` misses, such as a view that calls a removed function."""
 import logging
 import os
 import time
@@ -37,7 +37,7 @@ def check(settings: contract.UpgradeSettings, member: dict[str, Any]) -> None:
     if int(settings.to) < int(settings.from_):
         return  # a rollback is not checked, because it has to work when nothing else does
     if settings.follows:
-        return  # the primary region has converted the same data
+        return  # this standby region only copies the data that the primary region has upgraded
     rehearse(settings, member["postgresql"]["data_dir"])
     try:
         logging.info("took the backup %s", request.back_up(settings.backup, http_api.PORT, full=False)["name"])

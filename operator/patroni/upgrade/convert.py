@@ -38,7 +38,7 @@ def running(data: str, program: str, settings: dict[str, str]) -> Iterator[None]
 
 
 def refuse_code_of_application(cursor: Any) -> None:
-    """Refuses untrusted functions in table definitions. pg_upgrade creates the tables as a superuser, which may evaluate them."""
+    """Fails if a table definition calls an untrusted function, because pg_upgrade could run that function as a superuser."""
     for database, in sql.rows(cursor, "SELECT datname FROM pg_database WHERE datallowconn"):
         with recovery.superuser(database) as inside:
             if found := catalog.untrusted_functions(inside, catalog.CODE_OF_TABLES):
@@ -47,7 +47,8 @@ def refuse_code_of_application(cursor: Any) -> None:
 
 
 def describe(data: str, programs: str) -> tuple[dict[str, str], dict[str, Any]]:
-    """Returns the old server's settings and template0. Starting it also recovers from an unclean shutdown, which pg_upgrade refuses."""
+    """Starts the old server, and returns its settings and the pg_database row of template0. The start also runs any pending crash recovery,
+    without which pg_upgrade would refuse the data."""
     with running(data, os.path.join(programs, "postgres"), {}), recovery.superuser() as cursor:
         refuse_code_of_application(cursor)
         return (dict(sql.rows(cursor, "SELECT name, setting FROM pg_settings")),
@@ -70,7 +71,8 @@ def initdb(data: str, settings: dict[str, str], template: dict[str, Any]) -> Non
 
 
 def why_it_failed(output: str, data: str) -> str:
-    """Explains a failure. pg_upgrade prints a failed check and lists its objects in a file. Other failures are only in its logs."""
+    """Returns why pg_upgrade failed: the failed check from `output`, followed by the objects that pg_upgrade listed in its *.txt files. If
+    it listed none, the last error in its logs follows instead."""
     def content(pattern: str) -> str:
         names = glob.glob(os.path.join(data, "pg_upgrade_output.d", "**", pattern), recursive=True)
         return "\n".join(pathlib.Path(name).read_text(encoding="utf-8", errors="replace") for name in sorted(names))
@@ -85,7 +87,7 @@ def why_it_failed(output: str, data: str) -> str:
 def pg_upgrade(old: str, new: str, programs: str, carried: dict[str, str], mode: str) -> None:
     private = {"ssl": "off", "archive_mode": "off", "synchronous_standby_names": "", "logging_collector": "off", "huge_pages": "off",
                "hba_file": os.path.join(recovery.SOCKETS, "hba.conf"), "ident_file": os.devnull}
-    if not all(re.fullmatch(r"[-\w,./]*", value) for value in carried.values()):  # pg_upgrade hands them to a shell
+    if not all(re.fullmatch(r"[-\w,./]*", value) for value in carried.values()):  # pg_upgrade passes these values to a shell
         raise job.Refusal("`shared_preload_libraries` has a name with special characters")
 
     def options(settings: dict[str, str]) -> str:
@@ -102,7 +104,7 @@ def pg_upgrade(old: str, new: str, programs: str, carried: dict[str, str], mode:
 
 
 def sorts_differently(about: dict[str, Any]) -> set[str]:
-    """Returns the libraries that may sort differently. Another release of the operating system may have patched any of them."""
+    """Returns the collation libraries that may sort differently in the new image. A new OS release may have patched any of them."""
     if about["system"] and about["system"] == old_programs.system():
         return set()
     both = (about["libraries"][collation.LIBC], collation.of_image()[collation.LIBC])
@@ -110,7 +112,7 @@ def sorts_differently(about: dict[str, Any]) -> set[str]:
 
 
 def copying_mode(folder: str) -> str:
-    """Returns --clone if the file system has it (XFS and Btrfs, not ext4), else --copy. A clone takes seconds at any size."""
+    """Returns --clone if the file system can clone files (XFS and Btrfs, not ext4), else --copy. A clone takes seconds at any size."""
     with tempfile.TemporaryFile(dir=folder) as source, tempfile.TemporaryFile(dir=folder) as target:
         os.write(source.fileno(), bytes(8192))
         try:

@@ -1,4 +1,4 @@
-"""What the programs of an upgrade's Jobs share."""
+"""Shared code for the Jobs that perform a major PostgreSQL upgrade."""
 import json
 import logging
 import os
@@ -10,12 +10,12 @@ from typing import Any
 
 from .. import contract, paths, programs, termination
 
-UNCHANGED = 3  # the exit code that tells the operator that the database is as it was, and that a retry is useless
+UNCHANGED = 3  # The exit code that tells the operator that the database is unchanged and that a retry is useless.
 MEMBER_SETTINGS = os.environ.get("SCALABLEAPP_MEMBER_SETTINGS", "/etc/patroni/patroni.yml")
 
 
 class Refusal(Exception):
-    """An error whose message goes into the status. Nothing has been changed."""
+    """An error that left the database unchanged. Its message goes into the ScalableApp's status."""
 
 
 def require_image(major: str, field: str) -> None:

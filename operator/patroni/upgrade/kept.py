@@ -1,4 +1,5 @@
-"""A member's part in an upgrade: the data of the other major version, and the statistics that pg_upgrade does not carry over."""
+"""A database pod's tasks in a major PostgreSQL upgrade. The upgrade keeps the old data directory as DATA_DIRECTORY.pgNN (NN is its
+version), and a rollback keeps the new one. This module reports and deletes that directory, and runs ANALYZE after the upgrade."""
 import contextlib
 import glob
 import logging
@@ -8,9 +9,9 @@ from collections.abc import Callable
 
 from .. import contract, data_directory, first_member, sql
 
-# An annotation on Patroni's NAME-config with the system identifiers of the clusters that an upgrade or a rollback has replaced.
+# An annotation of Patroni's Endpoints NAME-config. It lists the system identifiers of data that an upgrade or a rollback has replaced.
 REPLACED = "scalableapp.dev/replaced-systems"
-ANALYZE = ".analyze"  # suffix of the data directory's path: a file that exists until the statistics do
+ANALYZE = ".analyze"  # A marker file, DATA_DIRECTORY.analyze, exists until the statistics have been rebuilt.
 
 logger = logging.getLogger(__name__)
 
@@ -32,18 +33,20 @@ def tags(data: str) -> contract.Tags:
 
 
 def set_aside_if_replaced(data: str, read_notes: Callable[[], dict[str, str]]) -> None:
-    """Sets aside data that an upgrade has replaced, so that the standby clones the new primary. An unreachable API server is harmless:
-    Patroni could not start either, and refuses foreign data."""
+    """Moves this standby's data directory aside if it has data from before an upgrade or rollback, so that Patroni clones the new primary.
+    An error of the Kubernetes API is safe to ignore, because Patroni itself refuses data whose system identifier is not the cluster's."""
     with contextlib.suppress(OSError):
         identifier = data_directory.system_identifier(data)
         notes = read_notes() if identifier else {}
-        # A region that follows may copy the same data again that an earlier way back has replaced.
+        # The data stays if its identifier is the cluster's current one (NOTE), even if REPLACED lists it. That happens when a standby
+        # region has copied the old data again after a rollback.
         if identifier in notes.get(REPLACED, "").split() and identifier != notes.get(first_member.NOTE):
             data_directory.set_aside(data, data_directory.DISCARDED, "was replaced by a major upgrade")
 
 
 def discard_if_confirmed(data: str, confirmed: int | None) -> None:
-    """Deletes the other version's data once the upgrade is confirmed. It renames first, so half a directory is never a way back."""
+    """Deletes the data kept from the other PostgreSQL version once the upgrade is confirmed. The directory is renamed first, so that a
+    rollback cannot use half-deleted data."""
     known, trash = tags(data), data + ".confirmed"
     if confirmed == known.major and confirmed and known.kept_major is not None:
         logger.info("deleting the data of PostgreSQL %s, because `upgradeTo` was removed", known.kept_major)
@@ -54,7 +57,7 @@ def discard_if_confirmed(data: str, confirmed: int | None) -> None:
 
 
 def analyze_if_due(data: str) -> None:
-    """Rebuilds the statistics after an upgrade. Rough ones come first, because queries are slow until there are any."""
+    """Rebuilds the planner's statistics after an upgrade. A quick, rough pass comes first, because queries are slow without statistics."""
     if not os.path.exists(data + ANALYZE):
         return
     with sql.superuser() as cursor:

@@ -1,5 +1,5 @@
-"""python3 -m upgrade.old_programs SETTINGS: pg_upgrade needs both versions in one container. This runs in the old image, and copies
-PostgreSQL into a volume under its own paths, by which it finds its parts."""
+"""python3 -m upgrade.old_programs SETTINGS: runs in the old image and copies PostgreSQL's programs into a volume, because pg_upgrade needs
+both versions in one container. The copy keeps the directory layout, which PostgreSQL uses to find its files."""
 import contextlib
 import glob
 import json
@@ -33,7 +33,7 @@ def copy(settings: contract.UpgradeSettings, _: dict[str, Any]) -> None:
         raise job.Refusal("the running image lacks pg_config or ldd: change to a complete image of the same version first")
     modules, shared = job.run(os.path.join(programs, "pg_config"), "--pkglibdir", "--sharedir").split("\n")[:2]
     for folder in (programs, modules, shared):
-        # A link may lead out of the folder, or nowhere.
+        # Symbolic links are copied as files, because they may point outside the folder. Broken links are skipped.
         shutil.copytree(folder, OLD + folder, dirs_exist_ok=True, copy_function=shutil.copy, ignore=lambda parent, names: [
             name for name in names if name == "bitcode" or name.startswith("llvmjit") or not os.path.exists(os.path.join(parent, name))])
     files = [*glob.glob(OLD + programs + "/*"), *glob.glob(OLD + modules + "/*.so")]
@@ -46,7 +46,8 @@ def copy(settings: contract.UpgradeSettings, _: dict[str, Any]) -> None:
 
 
 def activate() -> dict[str, Any]:
-    """Makes the old programs usable in the new image. That image's libraries come first, as the C library has to fit its loader."""
+    """Makes the old PostgreSQL usable in the new image. Copied libraries that the new image also has are deleted, because the C library
+    must match the image's dynamic loader."""
     for name in os.listdir(LIBRARIES):
         if any(glob.glob(os.path.join(folder, glob.escape(name))) for folder in SYSTEM_LIBRARIES):
             os.remove(os.path.join(LIBRARIES, name))

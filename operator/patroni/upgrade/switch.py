@@ -1,5 +1,5 @@
-"""python3 -m upgrade.switch SETTINGS: with all members stopped, makes the first one's data that of another major version, and keeps
-the present data beside it. It may be killed at any point, and goes on when it runs again."""
+"""python3 -m upgrade.switch SETTINGS: switches the first database pod's data to another major version while all pods are stopped. The
+previous data stays on the volume. The program may be killed at any point, and continues when it runs again."""
 import contextlib
 import json
 import os
@@ -15,7 +15,7 @@ from ..regions import state
 from . import convert, job, kept, old_programs
 
 MOST_ATTEMPTS = 3
-LEAST_SECONDS, SECONDS_PER_GIB = 3600, 600  # generous, because indexes may be rebuilt
+LEAST_SECONDS, SECONDS_PER_GIB = 3600, 600  # The conversion's time limit is generous, because indexes may be rebuilt.
 CLEANUP_SECONDS = 30
 
 
@@ -36,7 +36,8 @@ def require_last_primary(settings: contract.UpgradeSettings, member: dict[str, A
 
 @contextlib.contextmanager
 def time_limit(seconds: int) -> Iterator[None]:
-    """Raises a Refusal after `seconds`. The alarm repeats, as stopping a hung server would hang too. The rest ends with the container."""
+    """Raises a Refusal in the block after `seconds`. It raises another every CLEANUP_SECONDS, because the block's cleanup can itself hang
+    while it stops a hung server. Processes that are left behind end with the container."""
     def give_up(*_: Any) -> None:
         raise job.Refusal(f"the conversion of the data did not finish within {seconds // 60} minutes: see the Job's log")
 
@@ -49,7 +50,8 @@ def time_limit(seconds: int) -> Iterator[None]:
 
 
 def make_newer(data: str, target: str) -> None:
-    """Converts the data. The database is down meanwhile, so the attempts are limited if the pod keeps being killed, as for its memory."""
+    """Converts the data to the newer version. The number of attempts is limited, because the database is down meanwhile and the pod may be
+    killed every time, for example for lack of memory."""
     new, attempts = data + ".new", data + ".attempts"
     try:
         with open(attempts, "a", encoding="ascii") as file:
@@ -86,12 +88,14 @@ def switch_directories(settings: contract.UpgradeSettings, member: dict[str, Any
 
 
 def set_aside_for_copy(settings: contract.UpgradeSettings, member: dict[str, Any], data: str) -> None:
-    """Sets the data aside in a region that follows, so that its members copy the wanted version from the primary region."""
+    """In a standby region, moves the outgoing version's data aside. The pods then clone the wanted version's data from the primary
+    region."""
     before, after = kept.path_of(data, settings.from_), kept.path_of(data, settings.to)
     if not os.path.exists(before) and state.mode_in(json.loads(first_member.read_notes(member)["config"])) is state.Mode.WRITES:
         raise job.Refusal("this region has become the primary region")
     data_directory.restore_previous(data)
-    if os.path.exists(data + data_directory.CHANGING) or not data_directory.system_identifier(data):  # a copy was cut off
+    # Incomplete data from an interrupted copy is deleted.
+    if os.path.exists(data + data_directory.CHANGING) or not data_directory.system_identifier(data):
         shutil.rmtree(data, ignore_errors=True)
         data_directory.remove_marker(data + data_directory.CHANGING)
     if kept.major_of(data) == settings.from_:
@@ -101,17 +105,18 @@ def set_aside_for_copy(settings: contract.UpgradeSettings, member: dict[str, Any
 
 
 def introduce(settings: contract.UpgradeSettings, member: dict[str, Any], data: str) -> None:
-    """Registers the data with Patroni as a new cluster, with positions and timelines of its own. Only the first member may lead it."""
+    """Registers the switched data with Patroni as a new cluster, and clears the WAL positions and timelines that Patroni stored for the old
+    data. Only the first database pod may become the leader."""
     def annotate(suffix: str, annotations: dict[str, str | None]) -> None:
         api_server.call(endpoints(member, suffix), "PATCH", {"metadata": {"annotations": annotations}})
 
     notes, identifier = api_server.call(endpoints(member, "-config"))["metadata"]["annotations"], data_directory.system_identifier(data)
     former = data_directory.system_identifier(kept.path_of(data, settings.from_))
     replaced = sorted({*notes.get(kept.REPLACED, "").split(), former or notes.get(first_member.NOTE, "")} - {identifier, ""})
-    # Strict mode would block all writes until a standby has cloned everything. The operator turns it on again after that.
+    # Patroni's strict mode would block all writes until a standby has cloned the new data. The operator turns it on again afterwards.
     config = {**json.loads(notes["config"]), "synchronous_mode_strict": False, state.REPLACED: replaced}
     annotate("", dict.fromkeys(("leader", "optime", "slots", "retain_slots", "failsafe")))
-    if not settings.follows:  # a region that has never led has no such object
+    if not settings.follows:  # A standby region (`follows`) is skipped, because Patroni's Endpoints NAME-sync may not exist there.
         annotate("-sync", {"leader": settings.member, "sync_standby": None})
     annotate("-config", {first_member.NOTE: identifier, kept.REPLACED: " ".join(replaced), "history": None, "config": json.dumps(config)})
 

@@ -27,8 +27,8 @@ using base::Json;
 
 constexpr std::chrono::seconds kPollEvery{15};
 
-// Returns the backup objects that stay in a standby region. Such a region takes no new backups, but
-// keeps its existing ones.
+// Returns the backup tier's Kubernetes objects that stay in a standby region. Such a region takes
+// no new backups, but keeps its existing ones.
 std::vector<const Json*> lingering(const ScalableApp& app, const Observed& observed) {
     if (!app.database || !app.database->backup) {
         return {};
@@ -56,7 +56,7 @@ Json serviceOf(const Cluster& db) {
 }
 
 // Returns the backup tier's NetworkPolicy. It admits the database pods of all applications in the
-// namespace, because they may restore from this repository with this application's CA.
+// namespace, because another application may restore from these backups.
 Json policyOf(const Cluster& db, const Observed& observed) {
     std::vector<Opening> openings{
         {.from = podsWith(selectorFor(db.app, backupTierOf(db)))},

@@ -1,6 +1,6 @@
-// The backup tier: a pod that takes backups of the database with pgBackRest, and CronJobs for the
-// schedule and for restore rehearsals. The pod decides when a backup is needed and what can be
-// restored (operator/patroni/backup), so backups continue while the operator is down.
+// The backup tier: a pod that takes backups of the database with pgBackRest, and CronJobs for
+// scheduled backups and for test restores (rehearsals). The pod decides when a backup is needed and
+// what can be restored (operator/patroni/backup), so backups continue while the operator is down.
 #pragma once
 
 #include "plan/tier.h"

@@ -38,7 +38,7 @@ Json copierService(const api::ScalableApp& app) {
     return out;
 }
 
-// Returns a NetworkPolicy of the backup tier that opens the sidecar's port on the bucket's pod.
+// Returns the NetworkPolicy that opens the port of the backup sidecar in the bucket's pod.
 Json copierPolicy(const api::ScalableApp& app, const Observed& observed) {
     Json out = openOnly(
         app, filesName(app.name), kBackupTier,
@@ -75,8 +75,8 @@ std::optional<Cause> filesProblem(const Cluster& db, const std::optional<Json>& 
     return out;
 }
 
-// Returns a cause if the sidecar ran out of memory after the last copy. With cgroup v2 the kernel
-// kills the sidecar together with restic, so only the pod's status shows the failure.
+// Returns a cause if the backup sidecar ran out of memory after its last backup. With cgroup v2 the
+// kernel kills the sidecar together with restic, so only the pod's status shows the failure.
 std::optional<Cause> copierOutOfMemory(const api::ScalableApp& app, const Observed& observed,
                                        const api::FileCopies& files) {
     const auto* pod = findChild(observed, "Pod", bucketPodName(app));
@@ -122,8 +122,8 @@ void warnOfManyFiles(const api::ScalableApp& app, const Observed& observed, cons
     }
 }
 
-// Returns the time to which the files of an earlier volume can be restored. If the volume was lost
-// together with the database, this is the time in the warning `EarlierDatabase`.
+// Returns the restore time to suggest for the files of a replaced bucket volume. If the database
+// was lost together with that volume, this is the lost database's latest restorable time.
 std::string earlierFilesTime(const api::FileCopies& files, const api::BackupStatus& database) {
     const api::BackedUpDatabase* ofThatTime = nullptr;
     for (const auto& one : database.databases) {
@@ -143,8 +143,8 @@ std::string filesProgress(const api::FileCopies& files, const std::optional<Json
     return "no copy of the files yet, " + (waiting.empty() ? "taking the first one" : waiting);
 }
 
-// Returns the warning about copies of an earlier volume. It suggests `restore` only if the database
-// also has a backup from that time.
+// Returns the warning that the repository has backups of a bucket volume that has since been
+// replaced. The warning suggests `restore` only if the database also has a backup from that time.
 Warning earlierFiles(const api::ScalableApp& app, const std::string& until,
                      const api::BackupStatus& database) {
     const auto target = app.name + " -n " + app.namespace_;

@@ -1,6 +1,6 @@
-// The schedule and the status of the backups of the bucket's files. A sidecar of the bucket's pod
-// takes these backups (bucket/backup.h). Only cluster 0 of an application with its own bucket has
-// them.
+// Schedules the backups of the files in the application's bucket, and reports their status. A
+// sidecar of the bucket's pod takes them (bucket/backup.h). These functions are called for each
+// database cluster, but plan the backups only for cluster 0.
 #pragma once
 
 #include <chrono>
@@ -15,7 +15,7 @@ void addFileIntents(const Cluster& db, const Observed& observed, TierIntents& ou
 void addFilePolls(const Cluster& db, const Observed& observed, std::chrono::seconds every,
                   std::vector<PodRequest>& out);
 
-// Adds `status.backup.files` to `out`. A problem of the database's backups takes precedence.
+// Adds `status.backup.files` to `out`. A problem is reported only if `out` has none yet.
 void reportFiles(const Cluster& db, const Observed& observed, TierState& out);
 
 }  // namespace plan

@@ -24,12 +24,13 @@ namespace {
 using base::Json;
 using Repositories = std::vector<api::OtherRepository>;
 
-// With the value "ignore", this annotation of the database's StatefulSet accepts the empty
-// database. On the ScalableApp it would be committed to Git, and would hide the next data loss.
+// A user sets this annotation to "ignore" to keep an empty database although earlier backups exist.
+// It goes on the database's StatefulSet. On the ScalableApp it would end up in Git, and would then
+// also silence the warning about earlier backups after the next data loss.
 constexpr const char* kEarlierBackupsAnnotation = "scalableapp.dev/earlier-backups";
 
-// This annotation is "true" on the PVCs while the first release waits. It is on the PVCs because
-// they outlive a deleted application.
+// This annotation is "true" on the database's PVCs while the first release waits for a check of
+// earlier backups. It lets a recreated ScalableApp see that no release has used these PVCs yet.
 constexpr const char* kUnusedAnnotation = "scalableapp.dev/awaits-first-release";
 
 bool isMarkedUnused(const Json* claim) {
@@ -63,8 +64,8 @@ std::string commandToIgnoreBackups(const Cluster& db) {
            " " + kEarlierBackupsAnnotation + "=ignore";
 }
 
-// Whether a program may already have used the database. Holding back a release would then protect
-// nothing.
+// Whether the application's pods may already have used the database. If not, the first release can
+// still wait, so that the user can restore the backups of an earlier database first.
 bool hasHadRelease(const api::ScalableApp& app, const Observed& observed) {
     auto volumes = volumesOf(observed, kDatabaseTier);
     std::erase_if(volumes, isMarkedUnused);
@@ -73,8 +74,8 @@ bool hasHadRelease(const api::ScalableApp& app, const Observed& observed) {
            anyPredates(volumes, app);
 }
 
-// Returns the warning about the backups of earlier databases. If there are several, it proposes
-// none, because the newest may be the empty database of an earlier attempt.
+// Returns the warning about the backups of earlier databases. With several repositories it
+// recommends none, because the newest may hold only the empty database of an earlier attempt.
 std::string earlierRepositoryText(const Cluster& db, const Repositories& earlier) {
     const auto& newest = earlier.front();
     const bool several = earlier.size() > 1;
@@ -87,8 +88,8 @@ std::string earlierRepositoryText(const Cluster& db, const Repositories& earlier
         several ? "UID" : newest.name, commandToIgnoreBackups(db));
 }
 
-// Adds the other repositories to the summary. Returns the warning's text if the user has to decide
-// about them, and otherwise an empty string.
+// Adds the other backup repositories in the bucket to `out`. Returns a warning's text if the user
+// has to decide whether to restore one of them, and otherwise an empty string.
 std::string listNeighbors(const Cluster& db, const Observed& observed,
                           const std::optional<Json>& report, api::BackupStatus& out) {
     const auto& before = *db.backupStatus();

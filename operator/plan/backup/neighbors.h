@@ -1,5 +1,5 @@
-// Reports the repositories that other applications of the same name have in the backup bucket. A
-// Kubernetes cluster that is rebuilt from Git starts an empty database beside those backups.
+// Reports the backup repositories that other applications of the same name have in the bucket.
+// After a Kubernetes cluster is rebuilt from Git, they may hold what the empty database lacks.
 #pragma once
 
 #include <optional>
@@ -9,11 +9,12 @@
 
 namespace plan {
 
-// Annotates the PVCs of a database that no release has used yet, so that the database still counts
-// as unused after its application is deleted and applied again.
+// The first release waits while the bucket is searched for backups of an earlier database. This
+// function marks the database's PVCs as unused during that wait. If the application is then deleted
+// and applied again, its old PVCs would otherwise count as used, and the wait would be skipped.
 void markUnusedVolumes(const Cluster& db, const Observed& observed, TierIntents& out);
 
-// Reports the other repositories in `out`, whose summary must already have `location`.
+// Adds the bucket's other backup repositories to `out`. Set `out.summary.backup.location` first.
 void reportNeighbors(const Cluster& db, const Observed& observed,
                      const std::optional<base::Json>& report, TierState& out);
 

@@ -17,7 +17,8 @@ namespace {
 using base::Json;
 
 constexpr int64_t kStartingDeadlineSeconds = 3600;
-// How long a finished rehearsal Job stays. Its pod keeps a PVC with a full copy of the data.
+// How long the finished Job of a restore rehearsal is kept. The time is short, because the Job's
+// pod keeps a PVC with a full copy of the data.
 constexpr int64_t kKeepRehearsalSeconds = 3600;
 
 Json labelsOf(const Cluster& db, const char* role) {
@@ -40,8 +41,9 @@ api::Overrides overridesOf(const Cluster& db) {
     return out;
 }
 
-// Returns the file server's image. The file server gets a newer operator's image only after the
-// bucket's pod has it, so that an operator upgrade restarts neither pod.
+// Returns the image of the sidecar fileServer(), which shares its image with the uploads bucket's
+// pod. An operator upgrade brings a new image, but should not restart the backup pod. The sidecar
+// therefore keeps its old image until the bucket's StatefulSet has the new one.
 std::string fileServerImage(const Cluster& db, const Observed& observed) {
     const auto* gateway = plannedContainer(observed, bucketServiceName(db.app), kBucketContainer);
     const auto* running = plannedContainer(observed, backupSet(db).name, "files");
@@ -51,7 +53,7 @@ std::string fileServerImage(const Cluster& db, const Observed& observed) {
     return follows ? newest : base::textAt(*running, "/image");
 }
 
-// Returns the sidecar that stores the backups of the bucket's files on the backup pod's volumes.
+// Returns the backup pod's sidecar that receives and stores the backups of the uploads bucket.
 Json fileServer(const Cluster& db, const Observed& observed) {
     Json command =
         Json::array({kBundlePython, "-I", "-m", "scalableapp.backup.files.server", "/data/files"});
@@ -164,8 +166,8 @@ Json cronJobOf(const Cluster& db, const std::string& name, const std::string& sc
     return out;
 }
 
-// Returns the suffix of the backup StatefulSet's name. The name depends on the kind of store,
-// because a StatefulSet cannot change its volumes. There is room for only two more letters.
+// Returns the suffix of the backup StatefulSet's name. Each kind of storage needs its own name,
+// because a StatefulSet cannot change its volumes. The name's length limit allows only two letters.
 const char* suffixOf(const api::Backup& backup) {
     if (!backup.bucket) {
         return "";
@@ -242,14 +244,14 @@ base::Result<std::vector<Json>> backupWorkloads(const Cluster& db, const Observe
     const auto set = backupSet(db);
     const int64_t processes = backupProcesses(proxyResources(backup.resources));
     setBackupProcesses(processes, kBackupContainer, *rehearsal);
-    // A running pod gets the variable with the process count only with its next template change, so
-    // that an operator upgrade restarts no pod.
+    // An older operator did not set the environment variable for the number of backup processes.
+    // Adding it would restart the pod, so it is added only when the template changes anyway.
     const auto* running = plannedContainer(observed, set.name, kBackupContainer);
     if (running == nullptr || hasBackupProcesses(*running) ||
         differs(*repository,
                 findChild(observed, "StatefulSet", set.name)->at("spec").at("template"))) {
-        // The primary's limit applies too, because each backup process has a counterpart in its
-        // container.
+        // The number must also fit the database pods' resources, because each backup process starts
+        // a matching process in the primary's container.
         setBackupProcesses(std::min(processes, backupProcessesOfMembers(db)), kBackupContainer,
                            *repository);
     }
@@ -263,8 +265,8 @@ base::Result<std::vector<Json>> backupWorkloads(const Cluster& db, const Observe
     }
     const bool hasBackup = observed.assumeServing || db.backupStatus()->last;
     const bool rehearses = backup.rehearsal.enabled && hasBackup;
-    // A rehearsal with a node selector is not pinned to the data's CPU architecture, because all
-    // the selected nodes may have another architecture.
+    // The rehearsal (a test restore) must run on the CPU architecture that wrote the data. A user's
+    // node selector overrides this, because the selected nodes might all have another architecture.
     if (rehearses && backup.overrides.nodeSelector.empty()) {
         pinToData(db, observed, *rehearsal);
     }

@@ -15,13 +15,13 @@ inline constexpr const char* kRepositoryRole = "repository";
 inline constexpr const char* kScheduleRole = "schedule";
 inline constexpr const char* kRehearsalRole = "rehearsal";
 
-// Returns the backup pod as a set with one member. With a bucket, the set has no PVC and a
-// different name, because claim templates are immutable.
+// Describes the backup pod's StatefulSet. If the backups go to a bucket, the StatefulSet has no
+// PVC. It then also has another name, because volume claim templates are immutable.
 MemberSet backupSet(const Cluster& db);
 
 std::string rehearsalName(const Cluster& db);
 
-// Whether the backup pod stores the copies of the bucket's files on its volume.
+// Whether the backup pod's volume also stores the backups of the files in `spec.bucket`.
 bool servesFiles(const Cluster& db);
 
 // Both functions return an error if `backup.overrides` cannot be applied.

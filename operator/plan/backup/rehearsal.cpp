@@ -64,8 +64,8 @@ api::Part<api::RehearsalStatus> lastRehearsal(const Cluster& db, const Observed&
             continue;
         }
         auto result = resultOf(*job, observed);
-        // A Job that is already recorded replaces its record only while its pod still has the
-        // report.
+        // If the status already describes this Job, replace it only with a result that has the
+        // pod's report (`seconds` is set). The report is lost once the pod is deleted.
         if (result.job == before->job ? result.seconds.has_value()
                                       : result.finishedAt >= before->finishedAt) {
             return result;

@@ -1,4 +1,4 @@
-// The result of the last restore rehearsal.
+// Reports the result of the last rehearsal, a Job that tests the newest backup by restoring it.
 #pragma once
 
 #include "api/status/backup.h"

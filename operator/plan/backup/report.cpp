@@ -59,14 +59,14 @@ std::optional<Cause> overdue(const Cluster& db, const Observed& observed, const 
     if (!started || schedule.running) {
         return std::nullopt;
     }
-    // The extra hour allows for a daily backup with a retention of one day.
+    // The extra hour keeps a daily backup with a retention of one day from counting as overdue.
     auto due = *started + 24h * db.spec.backup->retentionDays + 1h;
     std::string why = "is older than `retentionDays`: shorten `database.backup.schedule`";
     const auto* cronJob = findChild(observed, "CronJob", schedule.cronJob);
     const auto scheduled = cronJob == nullptr ? base::WallTime() : lastScheduleOf(*cronJob);
     if (scheduled > *started + kClockSkew) {
-        // The delay counts from the first missed run. Otherwise a frequent schedule would never be
-        // overdue.
+        // The CronJob was due, but no backup started. kStartGrace counts from the first such missed
+        // run. Counted from the latest one, it would never expire on a frequent schedule.
         const auto& before = schedule.missedSince;
         const auto missed = before && *before > *started ? *before : scheduled;
         missedSince = missed;

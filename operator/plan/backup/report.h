@@ -17,14 +17,15 @@ std::string messageAt(const base::Json& object, const char* pointer);
 
 std::optional<base::WallTime> timeIn(std::string_view text);
 
-// Returns the value as it will be stored, so that messages quote no more of a report than the
-// status has.
+// Returns the value cut to the size limits of the status, so that a message never quotes more than
+// the status stores.
 template <api::Declared Status>
 Status bounded(const Status& value) {
     return api::fromJson<Status>(api::toJson(value));
 }
 
-// Returns the first answer to a poll that is about the repository that the spec names.
+// Returns the first answer to `poll` that describes the backup repository of the current spec.
+// Answers about another repository are ignored.
 std::optional<base::Json> reportOf(const char* poll, const Cluster& db, const Observed& observed);
 
 std::optional<Cause> reportedProblem(const base::Json& report);
@@ -37,7 +38,7 @@ struct Schedule {
     bool running = false;
 };
 
-// Returns a cause if the next backup is overdue. Sets `missedSince` if a scheduled run was missed.
+// Returns a failure if the next backup is overdue. Sets `missedSince` if a run was missed.
 std::optional<Cause> overdue(const Cluster& db, const Observed& observed, const Schedule& schedule,
                              std::optional<base::WallTime>& missedSince,
                              std::optional<std::chrono::milliseconds>& requeueAfter);

@@ -45,8 +45,8 @@ std::string caOfSource(const api::Restore& restore) {
     return databaseCaName(source);
 }
 
-// Returns the cluster's folder inside the folder of cluster 0, so that one path restores all
-// clusters.
+// Returns the folder of a database cluster's backups, relative to the folder of cluster 0. The
+// other clusters use subfolders, so that a restore needs only cluster 0's path to find them all.
 std::string folderOf(const Cluster& db) {
     return db.number == 0 ? "" : "/" + db.id();
 }
@@ -56,8 +56,8 @@ bool repositoryIsWritable(const Cluster& db, const Observed& observed) {
     return report && base::boolAt(*report, "/writable").value_or(false);
 }
 
-// Adds the settings for WAL archiving. WAL that cannot be archived fills the volume, so the members
-// keep their old repository until the backup pod has written to the new one.
+// Adds the settings for WAL archiving. The database switches to a new backup repository only after
+// the backup pod has written to it, because WAL that cannot be archived fills the volume.
 void addArchiveSettings(const SettingsInput& given, DynamicSettings& out) {
     const auto& db = given.db;
     if (const auto& backup = db.spec.backup) {
@@ -65,9 +65,10 @@ void addArchiveSettings(const SettingsInput& given, DynamicSettings& out) {
         out.member.archiveInstance = given.before.archiveInstance;
         if (given.observed != nullptr && repositoryIsWritable(db, *given.observed)) {
             out.member.archive = repositorySettings(db);
-            // Members restored from a snapshot still have the original's repository in their
-            // settings, but a different instance ID. They archive nothing until both settings are
-            // replaced here.
+            // A database pod archives WAL only if its `instance`, the UID of Patroni's config
+            // Endpoints, equals `archiveInstance`. Restoring the namespace from a snapshot changes
+            // that UID, so the restored pods cannot write to the original's repository. They
+            // archive again once the new UID is set here, together with their own repository.
             if (const auto tags = primaryTags(db, *given.observed);
                 tags && !tags->instance.empty()) {
                 out.member.archiveInstance = tags->instance;

@@ -16,14 +16,14 @@ namespace plan {
 inline constexpr const char* kBackupContainer = "backup";
 inline constexpr const char* kBackupPoll = "backup/status";
 
-// The poll, ports and module for the backups of the files in the application's own bucket.
+// These constants are for backing up the files in the application's own bucket (`spec.bucket`).
 inline constexpr const char* kFilesPoll = "backup/files";
 inline constexpr int64_t kFilesPort = 8009;       // the sidecar's port in the bucket's pod
-inline constexpr int64_t kFileServerPort = 8000;  // the file server's port in the backup pod
+inline constexpr int64_t kFileServerPort = 8000;  // where the backup pod receives the files
 inline constexpr const char* kFilesRequestModule = "scalableapp.backup.files.request";
 
-// Returns the name of the file backups' CronJob, of the sidecar's Service, and of the Secret with
-// the password of the sidecar and the file server.
+// Returns the name of the CronJob that backs up the bucket's files. The backup sidecar's Service
+// and the Secret with the password have the same name.
 inline std::string filesName(const std::string& app) {
     return app + "-files";
 }
@@ -32,12 +32,11 @@ inline std::string repositoryName(const Cluster& db) {
     return backupName(db.app.name) + numberInNames(db);
 }
 
-// Returns the folder of database cluster 0 in the bucket. The path includes the UID, so an
-// application of the same name in another Kubernetes cluster, such as a restored one, never writes
-// into this archive.
+// Returns the folder of database cluster 0 in the backup bucket. The path includes the
+// application's UID, so that an application of the same name in another Kubernetes cluster never
+// writes into this folder.
 std::string bucketPath(const api::ScalableApp& app, const api::Bucket& bucket);
 
-// Returns the folder of this database cluster in the bucket.
 std::string repositoryPath(const Cluster& db, const api::Bucket& bucket);
 
 // Whether the spec asks for backups and this region takes them. A standby region takes none.
@@ -59,7 +58,7 @@ std::vector<SecretMount> restoreMounts(const api::Restore& restore);
 
 // The functions below require `database.backup`, unless noted otherwise.
 
-// The backup tier's functions for one cluster. The sharding tier calls them for clusters 1 and up.
+// These plan, poll and report one database cluster's backups. The sharding tier calls them too.
 TierIntents backupIntents(const Cluster& db, const Observed& observed);
 std::vector<PodRequest> backupPolls(const Cluster& db, const Observed& observed);
 TierState backupState(const Cluster& db, const Observed& observed);
@@ -80,8 +79,8 @@ std::optional<base::Json> repositoryReport(const Cluster& db, const Observed& ob
 // were found. Defined in neighbors.cpp.
 bool firstReleaseAwaitsBackups(const api::ScalableApp& app, const Observed& observed);
 
-// Returns the feature that adds WAL archiving and restores to the database. It requires neither
-// `database.backup` nor `database.restore`.
+// Returns the hooks through which the database tier gets its settings for WAL archiving and
+// restores. They also work if the spec has neither `database.backup` nor `database.restore`.
 DatabaseFeature backupFeature();
 
 }  // namespace plan

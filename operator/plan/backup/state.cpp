@@ -25,10 +25,10 @@ using base::Json;
 using base::textAt;
 using namespace std::chrono_literals;
 
-// A gap stays reported after a new backup has closed it, so that its alert is not missed.
+// How long a WAL gap stays reported after a new backup closes it, so that its alert is noticed.
 constexpr auto kReportGapFor = 24h;
 
-// Returns only the fields that list the repository's content.
+// Returns a copy of the status with only the fields that describe the backup repository's content.
 api::BackupStatus catalogIn(api::BackupStatus from) {
     std::erase_if(from.gaps, [](const api::BackupGap& gap) { return gap.from.empty(); });
     return {.count = from.count,
@@ -51,8 +51,8 @@ contract::ArchiveTag archiveTag(const Cluster& db, const Observed& observed) {
     return tags && tags->archive ? *tags->archive : contract::ArchiveTag{};
 }
 
-// Reports the kind of credentials that the backup pod and the primary each use. They can differ,
-// because a webhook may have changed only one of the pods.
+// Reports how the backup pod and the primary each log in to the bucket, such as with `AccessKey`.
+// The two can differ, because a cloud's identity webhook may have changed only one of the pods.
 void reportCredentials(const Cluster& db, const Observed& observed,
                        const std::optional<Json>& report, api::BackupStatus& out) {
     const api::BackupCredentials kinds{.backupPod = report ? textAt(*report, "/credentials") : "",
@@ -106,8 +106,8 @@ std::string timeOfTag(int64_t seconds) {
         base::WallTime(std::chrono::seconds(std::clamp<int64_t>(seconds, 0, UINT32_MAX))));
 }
 
-// Describes how long WAL can still pile up. The member rounds the minutes down to a power of two,
-// so that the status does not change with every write.
+// Returns a text that says how much longer unarchived WAL can pile up on the primary. The primary
+// rounds the minutes down to a power of two, so that the status does not change with every write.
 std::string timeLeftIn(const contract::ArchiveTag& tag) {
     constexpr int64_t kFirstInHours = 128;
     constexpr int64_t kMostMinutes = 1 << 20;

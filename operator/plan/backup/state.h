@@ -1,8 +1,8 @@
 // The state of the backup tier: what can be restored, and whether backups and WAL archiving keep
 // up.
 //
-// The tier counts as settled even without a backup, because the application works without one, and
-// a first backup can take hours. Its conditions and the message of Ready report problems.
+// The application can be Ready without a backup, because it works without one, and a first backup
+// can take hours. Problems show in the conditions below and in the Ready condition's message.
 #pragma once
 
 #include "plan/backup/repository.h"

@@ -11,7 +11,6 @@
 
 namespace plan {
 
-// The tier name. selectorFor(app, kBucketTier) selects the bucket's pod.
 inline constexpr const char* kBucketTier = "bucket";
 inline constexpr const char* kBucketCondition = "BucketReady";
 inline constexpr const char* kBucketContainer = "bucket";
@@ -21,7 +20,6 @@ inline constexpr const char* kBucketHealthPath = "/_health";
 // The S3 gateway's default limit on concurrent requests. Further requests get 503 SlowDown.
 inline constexpr int64_t kBucketMostRequests = 512;
 
-// The mount path of the pod's volume `data`.
 inline constexpr const char* kBucketVolumePath = "/data";
 // The directory with one file for each object, regardless of `bucket.path`. Content type, ETag and
 // other metadata are extended attributes (user.*). Unfinished uploads are in `.sgwtmp` below it.

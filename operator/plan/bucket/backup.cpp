@@ -33,8 +33,8 @@ SecretMount authorityMount(const std::string& secret) {
     return {.name = "authority", .secret = secret, .optional = true, .onlyKey = "ca.crt"};
 }
 
-// Returns the sidecar that backs up the files. Its Secret mounts are optional, because uploads have
-// to work while a backup Secret is missing.
+// Returns the sidecar that backs up the application's uploaded files. Its pod also serves the
+// uploads, and must start even if a backup Secret is missing. So the Secret mounts are optional.
 FileProgram copierOf(const api::ScalableApp& app) {
     const auto db = clusterOf(app);
     const auto& backup = *db.spec.backup;
@@ -69,8 +69,8 @@ FileProgram restorerOf(const api::ScalableApp& app) {
         settings.source.encryptionSecretName = passphrase;
         out.secrets = {{.name = "restore-encryption", .secret = passphrase, .optional = true},
                        authorityMount(*settings.source.caSecretName)};
-        // The Secret is optional, because a source application without it has never backed up
-        // files.
+        // The Secret with the password of the file backups is optional, because the application
+        // being restored has none if it never backed up files.
         out.password.emplace(filesPassword(restore.application));
         (*out.password)["valueFrom"]["secretKeyRef"]["optional"] = true;
     }
@@ -78,8 +78,8 @@ FileProgram restorerOf(const api::ScalableApp& app) {
     return out;
 }
 
-// Returns the resources of a backup or restore container. restic holds all entries of a folder in
-// memory, and the default limit is enough for 200,000.
+// Returns the resources of the container that backs up or restores the files. restic holds all
+// entries of a folder in memory, and the default memory limit is enough for 200,000 entries.
 Json fileProgramResources(const api::ScalableApp& app) {
     constexpr const char* kUsualLimit = "1536Mi";
     const auto given = app.database->backup ? app.database->backup->resources : api::Resources{};
@@ -92,7 +92,7 @@ Json fileProgramResources(const api::ScalableApp& app) {
     return out;
 }
 
-// Returns the ServiceAccount that the cloud already trusts for the database's backups.
+// Returns the ServiceAccount with which the database's backups log in to the cloud provider.
 std::string identityAccount(const api::ScalableApp& app) {
     const auto& backup = app.database->backup;
     return backup && !backup->overrides.serviceAccountName.empty()
@@ -100,8 +100,9 @@ std::string identityAccount(const api::ScalableApp& app) {
                : databaseName(app);
 }
 
-// Adds the program's container to the pod. The container gets separate volumes, so that the S3
-// gateway cannot read the backup keys.
+// Adds a container to `pod` that backs up or restores the bucket's files. The pod also runs the S3
+// gateway, which must not read the backup credentials. So the Secrets are in separate volumes that
+// only the new container mounts.
 void addFileProgram(const api::ScalableApp& app, const Observed& observed, FileProgram program,
                     const char* list, Json& pod) {
     Json environment = Json::array({{{"name", "TMPDIR"}, {"value", "/cache"}}});

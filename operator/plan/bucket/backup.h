@@ -9,16 +9,17 @@
 
 namespace plan {
 
-// Adds the containers to a pod template that has the volume `data` and no overrides yet.
+// Adds the backup and restore containers. `pod` must already have the volume `data`. Call this
+// before the user's overrides are applied.
 void addFileBackup(const api::ScalableApp& app, const Observed& observed, base::Json& pod);
 
-// Returns the values of the spec that affect the containers, or null if there are no containers.
+// Returns the spec values whose change restarts these containers, or null if the pod has neither.
 base::Json fileBackupInputs(const api::ScalableApp& app);
 
 bool fileBackupIsRunning(const Observed& observed);
 
-// Adds the restore's progress to `out`. Call this function last, because it replaces the
-// explanation of a pod that has not started yet.
+// Adds the restore's progress to `out`. Call this function last, because the progress replaces the
+// general message about a pod that has not started yet.
 void reportFileRestore(const api::ScalableApp& app, const Observed& observed, TierState& out);
 
 }  // namespace plan

@@ -14,8 +14,8 @@ namespace {
 
 constexpr size_t kBindingDigits = 8;
 
-// Returns whether the application has a load balancer outside maintenance. The temporary load
-// balancer of a maintenance is ignored, so that the application's pods do not restart for it.
+// Returns whether the application has a load balancer when maintenance mode is off. Counting one
+// that exists only for maintenance would change the bucket's URL and restart the pods.
 bool alwaysHasBalancer(const api::ScalableApp& app) {
     if (!app.maintenance.enabled) {
         return app.hasLoadBalancerTier();
@@ -35,9 +35,9 @@ std::string endpointForBrowsers(const api::ScalableApp& app) {
     return url.empty() || bucketLacksBalancer(app) ? bucketEndpoint(app) : url;
 }
 
-// Returns the releases that may start pods, by the name of their binding Secret. The names can
-// differ: a worker's route can decide whether there is a load balancer, and thus the bucket's URL,
-// and a held or new release may lack that worker.
+// Returns the releases that may start pods, keyed by the name of the Secret with their bucket
+// settings. The name depends on the bucket's URL, and that depends on whether the release has a
+// load balancer. A release can gain one by adding a worker with an HTTP route.
 std::map<std::string, const api::ScalableApp*> releasesByBinding(const api::ScalableApp& app) {
     std::map<std::string, const api::ScalableApp*> out;
     for (const auto* release : {&app, &app.bound(), &app.candidate()}) {
@@ -117,7 +117,8 @@ std::string bucketBindingNames(const api::ScalableApp& app) {
 std::vector<SecretIntent> bucketSecrets(const api::ScalableApp& app, const Observed& observed) {
     const auto server = bucketServiceName(app);
     std::vector<SecretIntent> out;
-    // The S3 gateway has a separate Secret, so that a new host name does not restart the gateway.
+    // The S3 gateway has its own Secret. The application's Secret changes with the public host
+    // name, and such a change must not restart the gateway.
     if (secretMayBeMissing(observed, "StatefulSet", server, server)) {
         out.push_back(secretOf(app, server, kBucketTier, bucketKeys()));
     }

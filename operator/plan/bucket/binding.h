@@ -9,14 +9,14 @@
 
 namespace plan {
 
-// The region in the binding: Cloudflare R2's name for "no region". With an Amazon region, boto3
-// signs links with a signature version that versitygw does not accept.
+// The S3 region that the application gets. "auto" is Cloudflare R2's name for "no region". With an
+// Amazon region, boto3 would sign links in a format that the S3 gateway does not accept.
 inline constexpr const char* kBucketRegion = "auto";
 
-// An annotation of the bucket's Service. It lists the binding Secrets that were already created.
+// An annotation of the bucket's Service that lists the binding Secrets created so far.
 inline constexpr const char* kBucketBindingAnnotation = "scalableapp.dev/binding";
 
-// Returns whether the application has a host name, but no load balancer to serve the bucket there.
+// Whether the application has a public host name, but no load balancer to route it to the bucket.
 bool bucketLacksBalancer(const api::ScalableApp& app);
 
 std::string bucketEndpoint(const api::ScalableApp& app);
@@ -27,12 +27,12 @@ std::string bucketUrl(const api::ScalableApp& app);
 std::string bucketBindingName(const api::ScalableApp& app);
 // Returns the comma-separated names of the binding Secrets of all releases that may start pods.
 std::string bucketBindingNames(const api::ScalableApp& app);
-// Returns whether `secret` names a binding of the operator's bucket, for any URL.
+// Returns whether `secret` is a name that bucketBindingName() can return, for any bucket URL.
 bool isBindingOfOwnBucket(const api::ScalableApp& app, const std::string& secret);
 
 std::vector<Binding> bucketBindings(const api::ScalableApp& app);
 
-// Returns the Secrets of the operator's bucket that may not exist yet.
+// Returns those Secrets of the operator-run bucket that may still have to be created.
 std::vector<SecretIntent> bucketSecrets(const api::ScalableApp& app, const Observed& observed);
 
 }  // namespace plan

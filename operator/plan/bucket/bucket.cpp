@@ -61,8 +61,7 @@ TierIntents bucketIntents(const api::ScalableApp& app, const Observed& observed)
     return out;
 }
 
-// Returns whether the status describes a bucket that the operator runs. An external bucket has no
-// pods to show.
+// Returns whether the status describes a bucket that the operator runs, and not an external one.
 bool reportsOwnBucket(const api::AppStatus& status) {
     return !status.bucket->url.empty();
 }

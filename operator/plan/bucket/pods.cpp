@@ -21,7 +21,7 @@ namespace {
 using base::Json;
 
 constexpr int64_t kBucketUser = 999;
-constexpr int64_t kBucketGraceSeconds = 20;  // versitygw gives running requests 10 s
+constexpr int64_t kBucketGraceSeconds = 20;  // versitygw, the S3 gateway, drains for 10 s
 
 // Returns the gateway's resources with memory defaults. Each request may hold a buffer of 1 MiB.
 Json gatewayResources(api::Resources given) {
@@ -32,8 +32,8 @@ Json gatewayResources(api::Resources given) {
     return proxyResources(given);
 }
 
-// Returns the gateway's limit on concurrent requests, which is never less than the load balancers
-// may send.
+// Returns the S3 gateway's limit on concurrent requests: one per 2 MiB of memory. It is at least
+// kBucketMostRequests, because HAProxy's connection limits are derived from that constant.
 int64_t gatewayRequests(const api::Resources& given) {
     return std::max(kBucketMostRequests,
                     resourcesMemoryMiB(gatewayResources(given)).value_or(0) / 2);
@@ -47,8 +47,8 @@ Json gatewayCommand(const api::ScalableApp& app) {
                         std::to_string(gatewayRequests(app.bucket->resources))});
 }
 
-// Returns the S3 gateway's container. It has no liveness probe, because a slow disk would cause
-// restarts, and the container exits when versitygw does.
+// Returns the container of the S3 gateway, versitygw. A liveness probe would restart it whenever
+// the disk is slow. None is needed, because the container exits when versitygw does.
 Json gatewayContainer(const api::ScalableApp& app, const Observed& observed) {
     const auto port = [](const char* name, int64_t number) {
         return Json{{"name", name}, {"containerPort", number}, {"protocol", "TCP"}};
@@ -116,7 +116,9 @@ base::Result<Json> bucketStatefulSet(const api::ScalableApp& app, const SetView&
         return pod;
     }
     if (restoreOutlivesSpec(app, view)) {
-        // These inputs match no spec, so the template is rebuilt from the spec after the restore.
+        // `database.restore` left the spec while files are still being restored, so keep the
+        // running pod template. No spec has these dummy `inputs`, so the template is rebuilt
+        // afterwards.
         Json held = statefulSet(app, bucketSet(app), view,
                                 {.replicas = 1,
                                  .pod = std::move(*pod),
@@ -125,7 +127,8 @@ base::Result<Json> bucketStatefulSet(const api::ScalableApp& app, const SetView&
         held["spec"]["template"] = view.statefulSet->at("spec").at("template");
         return held;
     }
-    // The inputs leave out the image, which changes with every release of the operator.
+    // The pod restarts only when one of these values changes. The image is left out, because it
+    // changes with every release of the operator.
     Json inputs = templateInputs("", app.bucket->resources, app.bucket->overrides);
     inputs["path"] = app.bucket->path;
     inputs["publicPrefixes"] = app.bucket->publicPrefixes;
@@ -133,8 +136,8 @@ base::Result<Json> bucketStatefulSet(const api::ScalableApp& app, const SetView&
     if (Json backup = fileBackupInputs(app); !backup.is_null()) {
         inputs["backup"] = std::move(backup);
     }
-    // The template is not kept for a pod that never ran, which may be waiting for a corrected
-    // image.
+    // A pod that never ran always gets the newest template, because it may be waiting for a
+    // corrected image.
     const bool hasRun = countAt(view.statefulSet, "/status/readyReplicas") > 0 ||
                         app.status.bucket->usedPercent || restoreIsUnderWay(view);
     return statefulSet(app, bucketSet(app), view,

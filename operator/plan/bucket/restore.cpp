@@ -21,8 +21,8 @@ constexpr size_t kLongestFilesMessage = 400;
 // An annotation that the user sets on the StatefulSet to give up an unfinished restore.
 constexpr const char* kAbandonRestore = "scalableapp.dev/abandon-restore";
 
-// Returns the status of the restore container. Returns null if the pod has not started, or is about
-// to be replaced with a corrected one.
+// Returns the status of the restore container. Returns null if the pod has not started, or has an
+// outdated template and is about to be replaced.
 const Json* restorerStatus(const SetView& view) {
     if (view.pods.empty() || !outdatedMembers(view).empty()) {
         return nullptr;

@@ -10,15 +10,16 @@ namespace plan {
 inline constexpr const char* kRestoreContainer = "restore";
 inline constexpr const char* kRestoreModule = "scalableapp.backup.files.restore";
 
-// Returns whether the spec restores the files. A masked or streamed copy of an application gets no
-// files, because `copy.mask` does not cover them.
+// Returns whether the spec restores the bucket's files. A copy of an application gets no files if
+// its database is streamed from the original (`copy.streamed`). It also gets none if its database
+// is anonymized (`copy.mask`), because files cannot be anonymized.
 bool restoresFiles(const api::ScalableApp& app);
 
-// Returns whether the init container is running or has succeeded.
+// Returns whether the init container that restores the files is running or has succeeded.
 bool restoreIsUnderWay(const SetView& view);
 
-// Returns whether `database.restore` was removed before the files were restored. The pod then has
-// to keep its template.
+// Returns whether `database.restore` was removed from the spec before the files were restored. The
+// bucket's pod then keeps its old template, so that the restore can finish.
 bool restoreOutlivesSpec(const api::ScalableApp& app, const SetView& view);
 
 }  // namespace plan

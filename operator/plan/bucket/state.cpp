@@ -58,8 +58,8 @@ std::string whyPending(const Json& pod) {
     return out;
 }
 
-// Returns a cause if the external bucket's Secret or one of its keys is missing. The operator
-// cannot read the Secret, so it looks at the pods that wait for it.
+// Returns the problem if the external bucket's Secret or one of its entries is missing. The
+// operator cannot read the Secret, so it checks why the application's pods are pending.
 std::optional<Cause> externalSecretProblem(const api::ScalableApp& app, const Observed& observed) {
     std::string messages;
     for (const auto& child : observed.children) {
@@ -97,8 +97,9 @@ TierState externalBucketState(const api::ScalableApp& app, const Observed& obser
     out.cause = externalSecretProblem(app, observed);
     out.serving = !out.cause;
     out.settled = !out.cause;
-    // `backpressure` lets the migration start, because its pod may be the one that shows the
-    // problem.
+    // Setting `backpressure` lets a migration start while the Secret seems to be missing. Only a
+    // starting pod can show that the Secret now exists, and the migration's pod may be the only
+    // one.
     out.backpressure = out.cause.has_value();
     out.progress = "bound to the Secret " + secret + ", whose keys are not checked";
     out.summary.bucket = api::BucketStatus{.summary = "external", .secretName = secret};
@@ -163,7 +164,7 @@ void reportFileSystem(const api::ScalableApp& app, const Json& report, TierState
             base::oneLine(base::cutUtf8(problem, kLongestProblem)),
             "the bucket needs a writable ext4 or XFS volume with free space, or `bucket.external`");
     }
-    // Only a pod of release 0.8 reports `synchronous`. Later gateways call fsync.
+    // Only the S3 gateway of operator 0.8 reports `synchronous`. Later ones always call fsync.
     if (!base::boolAt(report, "/synchronous").value_or(true)) {
         out.warnings.push_back(
             {.reason = "UploadsNotSynced",

@@ -1,4 +1,3 @@
-// The status of the bucket.
 #pragma once
 
 #include <vector>

@@ -11,7 +11,8 @@ namespace plan {
 namespace {
 
 constexpr int64_t kRedisProxies = 3;
-// Client buffers may take 15 % of the memory (redis.sh), and an active client has 22 KiB of them.
+// redis.sh lets client buffers use 15 % of Redis's memory, which is 153 KiB of each MiB. A client
+// needs 22 KiB, so 6 clients fit.
 constexpr int64_t kRedisClientsPerMiB = 6;
 // The default client limit of a proxy, and the memory for it. Each client needs two buffers.
 constexpr int64_t kUsualProxyClients = 4000;

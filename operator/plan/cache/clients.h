@@ -10,20 +10,20 @@ namespace plan {
 
 inline constexpr int64_t kMostRedisClients = 48'000;
 
-// Returns how many clients can be active at once. Idle clients take far less memory, so Redis
-// admits more.
+// Returns how many active clients fit into `memoryMiB`. Redis admits more clients than that,
+// because idle ones take far less memory.
 int64_t redisClientRoom(int64_t memoryMiB);
 
 // Returns the lowest `memoryMiB` at which all clients that the proxies admit can be active at once.
 int64_t redisSafeMiB();
 
-// The default memory limit of each member's proxy.
+// Returns the default memory limit of the proxy in each Redis pod.
 int64_t redisProxyMiB(int64_t memoryMiB);
 
-// Sets the limits of Redis and its proxy in a pod template that already has its overrides.
+// Sets the client limits of Redis and its proxy. Call it after the user's overrides are in `pod`.
 void setRedisClientLimits(const CacheSet& set, base::Json& pod);
 
-// Returns whether the reply to kWriteCheck shows that Redis is near its client limit.
+// Returns whether the INFO output in `answer` shows that Redis is near its client limit.
 bool redisIsNearClientLimit(const PodAnswer& answer, int64_t memoryMiB);
 
 void warnOfRedisClients(const CacheSet& set, const Observed& observed, std::vector<Warning>& out);

@@ -9,8 +9,8 @@
 namespace plan {
 namespace {
 
-// Returns what the user must do if `image` cannot load the data of `dataImage`, or an empty string.
-// This also concerns a set without volumes, where a new member loads a snapshot of the primary.
+// Returns what the user must do if `image` cannot load data written by `dataImage`, or "". This
+// matters even without volumes, because a new Redis pod loads a snapshot from the primary.
 std::string stepToRedis(const std::string& dataImage, const std::string& image) {
     const auto data = imageTagOf(dataImage);
     auto wanted = imageTagOf(image);

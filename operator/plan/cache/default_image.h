@@ -1,4 +1,5 @@
-// Keeps the running Redis image if the default image cannot load its data (stateful/data_image.h).
+// Keeps Redis on its current image if a new default image could not load the stored data
+// (stateful/data_image.h).
 #pragma once
 
 #include <optional>

@@ -1,4 +1,4 @@
-// The warning that a Redis without eviction is almost full, which comes before it refuses writes.
+// Warns when a Redis that does not evict keys is almost full, before it starts to refuse writes.
 #pragma once
 
 #include <cstdint>
@@ -9,8 +9,8 @@
 
 namespace plan {
 
-// Returns the used share of `maxmemory` from the reply to kWriteCheck, or nothing if the reply has
-// no figures. The share is 0 for a Redis that evicts keys, where being full is normal.
+// Returns the used percentage of `maxmemory` from the INFO output in `answer`, or nothing if the
+// figures are missing. Returns 0 for a Redis that evicts keys, because being full is normal there.
 std::optional<int64_t> unevictablePercent(const PodAnswer& answer);
 
 void warnOfRedisMemory(const api::ScalableApp& app, const CacheSet& set, const Observed& observed,

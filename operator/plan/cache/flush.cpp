@@ -16,7 +16,7 @@ namespace {
 
 constexpr const char* kFlushedKey = "scalableapp:flushed-for-term";
 constexpr const char* kFlushedAnnotation = "scalableapp.dev/flushed-for-term";
-// The poll interval is short, because requests wait for the flush.
+// How often to check whether Redis has been flushed. HAProxy holds requests until then.
 constexpr std::chrono::milliseconds kFlushPollEvery{250};
 
 std::string flushPollOf(const CacheSet& set) {
@@ -27,8 +27,8 @@ bool setMayHoldJobs(const api::ScalableApp& app, const CacheSet& set) {
     return set.type == kSessions ? app.cache->sessionsMayHoldJobs : app.cache->mayHoldJobs;
 }
 
-// Returns whether the whole set may be emptied. Only a cache that may evict any key is known to
-// hold nothing that the application needs.
+// Returns whether this Redis may be emptied completely. Only a cache that may evict any key is
+// known to hold nothing that the application needs.
 bool isDisposable(const api::ScalableApp& app, const CacheSet& set) {
     return set.eviction.starts_with("AllKeys") && !setMayHoldJobs(app, set);
 }
@@ -37,13 +37,13 @@ int64_t flushedTermOf(const base::Json& statefulSet) {
     return base::leadingNumber(annotationOf(statefulSet, kFlushedAnnotation)).value_or(0);
 }
 
-// Returns the term (the number of a change of the primary region) for which the set has yet to be
-// flushed, or 0.
+// Each change of the primary region has a number, the term, and leaves stale keys in Redis. Returns
+// the term whose stale keys this Redis still has to delete, or 0 if there is none.
 int64_t unflushedTerm(const api::ScalableApp& app, const CacheSet& set, const Observed& observed) {
     const auto& region = *app.status.geo;
     const int64_t due =
         std::max({region.takeoverTerm > region.flushedTerm ? region.takeoverTerm : 0,
-                  // A standby region serves from its own Redis while the primary region is down.
+                  // A standby region is flushed too, because it uses its own Redis in an outage.
                   otherRegionLeads(app) ? region.term.value_or(0) : 0,
                   // After a forced takeover, the database may have lost rows that the cache still
                   // has.

@@ -1,9 +1,12 @@
-// Removes stale keys from Redis after the primary region has changed. Each region has its own
+// Flushes stale keys from Redis after the primary region has changed. Each region has its own
 // Redis, which misses the other region's invalidations and logouts.
 //
-// A cache that may evict any key is emptied. Any other set loses its keys with an expiry, except
-// for jobs (sweep.lua). The command leaves a short-lived key with the term, which numbers the
-// change. Once a poll has seen that key, an annotation of the StatefulSet records the term.
+// A Redis whose eviction policy is AllKeys* and that holds no background jobs is emptied. Any other
+// Redis loses only the keys that have an expiry and are not jobs (sweep.lua).
+//
+// Each change of the primary region has a number, the term. A flush writes the term into a
+// short-lived key. The operator reads that key as proof of the flush, and then records the term in
+// an annotation of the StatefulSet.
 #pragma once
 
 #include <cstdint>
@@ -22,7 +25,7 @@ std::vector<PodRequest> flushPolls(const api::ScalableApp& app, const CacheSet& 
 void flushForRegion(const api::ScalableApp& app, const CacheSet& set, const Observed& observed,
                     TierIntents& out);
 
-// Whether every set has been flushed in that term or a later one. True without `cache`.
+// Whether every Redis has been flushed for `term` or a later term. True without `spec.cache`.
 bool redisIsFlushed(const api::ScalableApp& app, const Observed& observed, int64_t term);
 
 }  // namespace plan

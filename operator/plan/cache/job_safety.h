@@ -1,5 +1,5 @@
-// Finds caches that were started by release 0.8 and can evict or lose a worker's jobs. Such caches
-// are restarted as a safety fix (safety_fixes.cpp).
+// Finds caches that were started by operator version 0.8 and can evict or lose the jobs that
+// workers queue in Redis. The operator restarts such caches with safe settings (safety_fixes.cpp).
 #pragma once
 
 #include "api/scalable_app.h"
@@ -7,10 +7,10 @@
 
 namespace plan {
 
-// Whether a StatefulSet's template is from an operator release that treated jobs as cached data.
+// Whether the pod template is from an operator version that did not protect jobs queued in Redis.
 bool predatesJobSafety(const base::Json& statefulSet);
 
-// Whether a StatefulSet of the cache tier holds jobs, and a restart would make them safer.
+// Whether this Redis StatefulSet may evict or lose queued jobs, and a restart would fix that.
 bool endangersJobs(const api::ScalableApp& app, const base::Json& statefulSet);
 
 }  // namespace plan

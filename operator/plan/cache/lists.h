@@ -1,7 +1,7 @@
-// The lengths of Redis lists, for workers that scale by them. This is the tier's exported header.
+// The lengths of Redis lists, for workers that scale by them. Other tiers may include this header.
 //
-// Every ready member is polled and the highest length counts, so a lost member hides no backlog and
-// a lagging replica stops no worker.
+// Every ready Redis pod is polled and the highest length counts, so that neither a lost pod nor a
+// lagging replica makes the backlog look too small.
 #pragma once
 
 #include <cstdint>
@@ -18,8 +18,8 @@ struct Lists {
     std::optional<size_t> notAList;  // the index of a key that is not a list
 };
 
-// Returns the polls for the lengths of `keys`, with the id, interval and digest of `poll`. They go
-// to the session store if there is one, and otherwise to the cache.
+// Returns copies of `poll` that read the lengths of the Redis lists named in `keys`. The polls go
+// to the Redis for sessions if there is one, and otherwise to the cache.
 std::vector<PodRequest> listPolls(const api::ScalableApp& app, const Observed& observed,
                                   PodRequest poll, const std::vector<std::string>& keys);
 

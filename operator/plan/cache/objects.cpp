@@ -36,9 +36,9 @@ Json serviceForClients(const ScalableApp& app, const CacheSet& set, const char* 
     return out;
 }
 
-// Returns the Service of one member. It includes the unready pod, because members find each other
-// before they are ready. A deleted Service is recreated with the address that the other members
-// know.
+// Returns the Service that gives one Redis pod a fixed address. It also leads to an unready pod,
+// because the pods must find each other before they are ready. A deleted Service is recreated with
+// its previous address.
 Json memberService(const ScalableApp& app, const CacheSet& set, int64_t place,
                    const Observed& observed) {
     auto name = memberName(set, place);
@@ -102,7 +102,8 @@ void addCacheServices(const ScalableApp& app, const CacheSet& set, const Observe
             hasSeparateLogins(set, observed) ? kSeparateLogins : kSharedLogin;
     }
     out.objects.push_back(std::move(headless));
-    // A single member has no proxy, so clients connect directly until an added member is ready.
+    // With several Redis pods, clients connect through a proxy sidecar. A single pod has none, so
+    // after a scale-up from one pod, the Services lead straight to Redis until a new pod is ready.
     const auto ready = readyPodsOf(podsOf(set, observed));
     const bool proxied =
         several && (ready.empty() || std::ranges::any_of(ready, [](const Json* pod) {

@@ -1,4 +1,4 @@
-// The Services and Secrets of a Redis set.
+// The Services and Secrets of one Redis set: the one for cached data, or the one for sessions.
 #pragma once
 
 #include "plan/cache/sets.h"
@@ -11,7 +11,7 @@ void addCacheServices(const api::ScalableApp& app, const CacheSet& set, const Ob
 // Returns HOST:PORT of the set's primary.
 std::string cacheAddress(const api::ScalableApp& app, const CacheSet& set);
 
-// Adds the set's Secrets that may not exist yet.
+// Adds the set's Secrets to `out`, except those that are known to exist.
 void addCacheSecrets(const api::ScalableApp& app, const CacheSet& set, const Observed& observed,
                      TierIntents& out);
 

@@ -10,13 +10,13 @@
 
 namespace plan {
 
-// Returns the pod template. `addresses` has the members' fixed addresses, and is empty for a single
-// member. Fails if `overrides.podTemplatePatch` does not apply.
+// Returns the pod template. `addresses` has the fixed address of each Redis pod, and is empty if
+// there is only one pod. Fails if `overrides.podTemplatePatch` does not apply.
 base::Result<base::Json> cachePod(const api::ScalableApp& app, const CacheSet& set,
                                   const std::vector<std::string>& addresses,
                                   const Observed& observed);
 
-// Returns the values of the spec and the cluster that affect the pod template (kept_template.h).
+// Returns the values whose change gives the Redis pods a new template (kept_template.h).
 base::Json cachePodInputs(const api::ScalableApp& app, const CacheSet& set,
                           const std::vector<std::string>& addresses, const Observed& observed);
 

@@ -19,32 +19,32 @@ inline constexpr const char* kCacheCondition = "CacheReady";
 using api::kSetLabel;
 inline constexpr const char* kSessions = "sessions";
 inline constexpr int64_t kRedisPort = 6379;
-inline constexpr int64_t kJoiningPort = 6378;  // the port of a member until it has the data
+inline constexpr int64_t kJoiningPort = 6378;  // A new Redis listens here until it has the data.
 inline constexpr int64_t kSentinelPort = 26379;
 inline constexpr int64_t kPrimaryPort = 6380;  // the proxy's port that leads to the primary
 inline constexpr int64_t kReplicaPort = 6381;
 inline constexpr int64_t kMembersPort = 6382;
 
-// An annotation of a set's headless Service while its StatefulSet is replaced with one that has
-// PVCs. The value records which logins the members use, because the operator sees neither a
-// StatefulSet nor pods during that time.
+// To add PVCs, a Redis StatefulSet is deleted and created again. In between, hasSeparateLogins()
+// has no StatefulSet or pod to inspect, so this annotation on the headless Service keeps its
+// result: kSharedLogin or kSeparateLogins.
 inline constexpr const char* kSuccessionAnnotation = "scalableapp.dev/replacing-statefulset";
 inline constexpr const char* kSharedLogin = "shared-login";
 inline constexpr const char* kSeparateLogins = "separate-logins";
 
 struct CacheSet {
-    std::string name;  // the StatefulSet's name, and the prefix of its Services' names
-    std::string type;  // "cache" or "sessions"; names the binding, the password and the pods' label
-    std::string secret;    // the name of the binding Secret
+    std::string name;      // the StatefulSet's name, and the prefix of its Services' names
+    std::string type;      // "cache" or "sessions"
+    std::string secret;    // the Secret with the application's connection settings
     int64_t members = 3;   // the number of members, each with a fixed address
     int64_t replicas = 3;  // how many of the members should run
     int64_t memoryMiB = 0;
-    std::string eviction;  // as in the spec: "AllKeysLRU"
+    std::string eviction;  // the spec's eviction policy, such as "AllKeysLRU"
     bool persistent = false;
     int64_t storageGiB = 0;  // the volume size from the spec, or 0 if unset
     std::string storageClass = {};
-    bool holdsJobs = false;     // whether this set is the cache and holds a worker's lists
-    bool lacksVolumes = false;  // whether the set is persistent, but has no PVCs yet (changes.h)
+    bool holdsJobs = false;     // whether this set is the cache, and also stores workers' jobs
+    bool lacksVolumes = false;  // whether persistence is on, but the pods have no PVCs yet
 };
 
 // The replication state of a set, as its pods report it.
@@ -56,12 +56,13 @@ struct CacheView {
 
 std::vector<CacheSet> cacheSets(const api::ScalableApp& app);
 
-// Returns the volume size, which has room for the data, its rewrite and a copy from the primary.
+// Returns the size of a Redis pod's volume. It has room for three copies of the data: the current
+// files, their rewrite, and a snapshot from the primary.
 inline int64_t volumeGiB(const CacheSet& set) {
     return std::max(set.storageGiB, set.memoryMiB * 3 / 1024 + 1);
 }
 
-// Returns the eviction policy that follows from `cache` alone, without regard to the workers.
+// Returns `cache.evictionPolicy` or its default. cacheSets() may override it if Redis holds jobs.
 std::string plainEvictionOf(const api::Cache& cache);
 
 MemberSet memberSetOf(const CacheSet& set);
@@ -76,32 +77,35 @@ const base::Json* statefulSetOf(const CacheSet& set, const Observed& observed);
 std::vector<const base::Json*> childrenOf(const CacheSet& set, const Observed& observed);
 std::vector<const base::Json*> podsOf(const CacheSet& set, const Observed& observed);
 
-// Returns the value of kSuccessionAnnotation, which is empty unless the StatefulSet is being
-// replaced.
+// Returns the value of kSuccessionAnnotation, which is empty unless the Redis StatefulSet is being
+// replaced with one that has PVCs.
 std::string successionOf(const CacheSet& set, const Observed& observed);
 
 // Returns an environment variable of the Redis container in a pod or pod template. The value is
 // empty if it comes from a Secret.
 std::optional<std::string> podVariable(const base::Json& pod, const std::string& name);
 
-// Whether administration, replication and Sentinel have their own logins. A set keeps what it was
-// created with, because old and new members have to log in to each other during a rolling restart.
+// Whether administration, replication and Sentinel have their own Redis users. The result never
+// changes for an existing set, because old and new pods must log in to each other in a rolling
+// restart.
 bool hasSeparateLogins(const CacheSet& set, const Observed& observed);
 
-// Returns the login for the operator's polls. The operator cannot derive the application's password
-// after a rotation.
+// Returns the Redis user as which the operator logs in. This is the admin user if there is one,
+// because the operator cannot derive the application's password once that has been rotated.
 Login operatorLogin(const CacheSet& set, const Observed& observed);
 
-// Returns the name of the Secret with the separate logins, which the application's pods do not get.
+// Returns the name of the Secret with the passwords for administration, replication and Sentinel.
+// The application's pods do not get this Secret.
 inline std::string loginsSecret(const CacheSet& set) {
     return set.secret + "-admin";
 }
 
-// Returns the members' addresses in order, even for a deleted Service. The result is empty until
-// all are known, and for a single member.
+// Returns the ClusterIP of each Redis pod's Service, in order. If a Service was deleted, the
+// address recorded in the StatefulSet is used. The result is empty if any address is unknown, or if
+// the set has only one pod.
 std::vector<std::string> addressesOf(const CacheSet& set, const Observed& observed);
 
-// Returns `request` as Redis commands for the primary of the last status, if that pod is ready.
+// Returns `request` addressed to the primary that the status names. Empty unless that pod is ready.
 std::vector<PodRequest> requestsToPrimary(const api::ScalableApp& app, const CacheSet& set,
                                           const Observed& observed, PodRequest request);
 

@@ -12,8 +12,8 @@ namespace {
 constexpr const char* kCacheFull = "CacheFull";
 constexpr int64_t kFullPercent = 95;
 
-// Returns whether Redis is full even if the test write succeeded. At the limit, freed buffers let a
-// few small writes through while most still fail.
+// Returns whether Redis is full even if the test write succeeded. At its memory limit, Redis
+// accepts a few small writes whenever it frees a buffer, while most writes still fail.
 bool staysFull(const PodAnswer& answer) {
     return infoNumber(answer.body, "errorstat_OOM:count=") > 0 &&
            unevictablePercent(answer) >= kFullPercent;

@@ -10,8 +10,8 @@
 
 namespace plan {
 
-// The commands of the check. Redis checks memory and disk before it runs SET, and the option XX
-// keeps SET from creating the key.
+// The Redis commands that test a write. With XX, SET never creates the key, but Redis still refuses
+// the command if it is out of memory or cannot write to disk.
 inline constexpr const char* kWriteCheck =
     "SET scalableapp:write-check 1 XX\r\nINFO memory\r\nINFO errorstats\r\nINFO clients\r\n";
 
@@ -23,8 +23,8 @@ int64_t infoNumber(const std::string& info, const std::string& label);
 // Returns the reason why Redis refused kWriteCheck, or an empty string if it accepts writes.
 std::string writeRefusalIn(const PodAnswer& answer);
 
-// Returns the poll that sends kWriteCheck to the primary of the last status. Replicas are not
-// polled, because they would count each check as a READONLY error.
+// Returns the request that sends kWriteCheck to the pod that the last status names as the primary.
+// Replicas get none, because they would count each test write as a READONLY error.
 std::vector<PodRequest> writePolls(const api::ScalableApp& app, const CacheSet& set,
                                    const Observed& observed);
 

@@ -21,8 +21,8 @@ using api::ScalableApp;
 using base::Json;
 
 constexpr const char* kWithdrawalAnnotation = "scalableapp.dev/withdrawn";
-// The time at the start of a test in which slow responses do not count, because new pods still fill
-// their caches.
+// Slow responses do not count against the canary for this long after its test starts, because its
+// new pods are still filling their caches.
 constexpr std::chrono::seconds kWarmUp{60};
 
 // Returns the canary's pod template. It has its own tier label, so that no Service, disruption
@@ -97,14 +97,15 @@ TierIntents canaryIntents(const ScalableApp& app, const Observed& observed) {
     if (!share && seen.deployment != nullptr &&
         (seen.shareInForce() || terminatingBalancerHasShare(observed))) {
         out.staying.push_back(seen.deployment);
-        out.requeueAfter = kShareRenewal;  // the share of visitors may expire meanwhile
+        out.requeueAfter = kShareRenewal;  // the canary's traffic share may expire by then
         return out;
     }
     if (record.replicas == 0 && !record.isParked()) {
         return out;
     }
-    // The existing pods stay while a new data tier is refused. Adding the tier keeps the release
-    // id, so a promotion continues and its pods still have visitors.
+    // The spec adds a server, such as a database, but the operator rejects its settings and has not
+    // created its Service. New canary pods would need that Service, so create none. Existing canary
+    // pods stay, because they still serve visitors.
     if (record.replicas > 0 && needsRefusedServer(app, observed)) {
         if (seen.deployment != nullptr) {
             out.staying.push_back(seen.deployment);

@@ -13,8 +13,8 @@ double failedShareOfSide(const VisitorCounts& side) {
                : static_cast<double>(side.failed) / static_cast<double>(side.visitors);
 }
 
-// Returns whether the new release has often failed over the whole test. A release that fails often,
-// but not always, also has draws without a failure.
+// Returns whether the new release has often failed over the whole test. Such a release can still
+// look good in a single draw (one random assignment of visitors to the releases).
 bool failsOftenInTest(const SideCounts& test, int64_t percent) {
     constexpr int64_t kFewestFailures = 3;
     return test.ofNew.failed >= kFewestFailures && failedShareOfSide(test.ofNew) > 1.0 / 3 &&
@@ -33,9 +33,10 @@ DrawOutcome judgeDraw(const SideCounts& draw, const SideCounts& test, int64_t pe
         if (failedShareOfSide(side) > failedShareOfSide(draw.ofOld)) {
             return DrawOutcome::Bad;
         }
-        // The old release fails at least as often. An outage can hide a broken release, so the draw
-        // is inconclusive unless the whole test clears the release. Otherwise an error that both
-        // releases always have would move visitors back and forth for the whole test.
+        // Both releases fail in this draw (one random split of the visitors), the old one at least
+        // as often. An outage could be hiding a broken release, so the draw counts as good only if
+        // all draws together show that the new release is no worse. If it never counted as good, a
+        // bug in both releases would keep the test running forever.
         const bool cleared =
             evidenceOfHarm(test.ofNew.failed, test.ofOld.failed, percent) < 1 / kEnoughEvidence;
         return cleared ? DrawOutcome::Good : DrawOutcome::Inconclusive;

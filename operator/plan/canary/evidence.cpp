@@ -49,8 +49,8 @@ void readCanaryPods(const api::ScalableApp& app, const Observed& observed, Canar
         const bool overdue = observed.overdueNodes.contains(base::textAt(*pod, "/spec/nodeName"));
         const bool terminating = base::at(*pod, "/metadata/deletionTimestamp") != nullptr;
         const bool ready = api::isReadyPod(*pod);
-        // A terminating pod can still get requests: it passes the load balancers' health checks,
-        // and they keep their last server.
+        // A terminating pod of another release also clears `onlyCurrentPods`. It can still get
+        // requests, as it passes health checks and a load balancer never drains its last server.
         if (!isCurrent(*pod) && (terminating ? isActivePod(*pod) && !overdue : ready)) {
             out.onlyCurrentPods = false;
         }

@@ -1,5 +1,5 @@
-// The observations about a canary from the cluster and the load balancers, read once for each plan.
-// The result points into `observed`.
+// What the operator sees of a canary in the cluster and in the load balancers' reports. It is
+// collected once per reconcile, and its pointers point into `observed`.
 #pragma once
 
 #include <cstdint>
@@ -14,12 +14,12 @@
 namespace plan {
 
 struct CanaryEvidence {
-    // The state of the web tier.
+    // These three fields describe the web tier.
     bool isNew = false;  // whether the spec has another release than the web tier runs
     int64_t readyWebPods = 0;
     std::string rolledOutRelease;  // the release id of all web pods; empty during a rollout
 
-    // The state of the canary pods of the spec's release.
+    // The fields from here to `cause` describe the canary pods of the spec's release.
     const base::Json* deployment = nullptr;
     int64_t readyPods = 0;
     base::WallTime warmAt;         // when `web.warmUpSeconds` have passed for all ready pods
@@ -28,18 +28,19 @@ struct CanaryEvidence {
     int64_t restarts = 0;
     std::optional<Cause> cause;
 
-    // The reports of the load balancers.
     std::vector<ShareReport> reports;
-    bool allReport = false;  // whether all ready balancers report, and visitors pass through them
+    // Whether visitors go through the load balancers, and all ready ones have reported.
+    bool allReport = false;
 
-    // the user's "promote", "abort" or "retry", if it applies to the current step
+    // The user's request ("promote", "abort" or "retry"), if it applies to the test's current step.
     std::string request;
 
     bool shareInForce() const;
     bool anyReachesCanary() const;
     bool allReachCanary() const;
     bool allCount(int64_t draw) const;
-    // These two return the sums over all load balancers. The counts of a stopped balancer are lost.
+    // These sum the counts of all running load balancers for one canary test, or for one draw (a
+    // random assignment of visitors to the old and the new release).
     SideCounts countsOfTest(int64_t test) const;
     SideCounts countsOfDraw(int64_t draw) const;
 };

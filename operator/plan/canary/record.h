@@ -1,4 +1,5 @@
-// The record of a canary test, `status.canary`, as the tier and the plugin use it.
+// Constants and helpers for `status.canary`, the record of a canary test. The operator and the
+// kubectl plugin share them.
 #pragma once
 
 #include <chrono>
@@ -19,7 +20,7 @@ inline constexpr const char* kCanaryRequestAnnotation = "scalableapp.dev/canary-
 // How long a test with an unclear result may continue beyond `web.canary.seconds`.
 inline constexpr std::chrono::seconds kLongestOvertime{120};
 
-// Returns the record as the canary's Deployment stores it, and as the plugin prints it.
+// Returns `status.canary` as JSON, for the canary Deployment's annotation and the plugin's output.
 base::Json canaryJson(const CanaryStatus& record);
 
 // Returns a text such as "9 of 12 visitors of the new release failed, and 0 of 40 of the old one".

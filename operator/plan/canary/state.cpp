@@ -125,7 +125,7 @@ void addStepEvent(const CanaryStatus& record, const CanaryStatus& before, TierSt
     if (record.step == before.step && record.release == before.release) {
         return;
     }
-    // A withdrawal needs no event here, because its cause already becomes one.
+    // A withdrawn release needs no event here. It is reported as a problem, with its own event.
     std::string reason;
     if (record.step == CanaryStep::Testing) {
         reason = "CanaryStarted";
@@ -158,7 +158,7 @@ TierState canaryState(const ScalableApp& app, const Observed& observed) {
         out.progress = record.image + " is tested once the refused data tier is corrected";
     }
     if (out.doing.empty() && heldByCanary(app, observed)) {
-        out.doing = "RollingOut";  // the rollout starts with the next plan
+        out.doing = "RollingOut";  // The rollout starts in the next reconcile.
     }
     // After a promotion or a revert, the load balancers need a moment to stop using the canary.
     if (out.doing.empty() && !seen.onlyCurrentPods &&

@@ -21,13 +21,13 @@ using std::chrono::seconds;
 // The reason for an abort by a user. Such a release is not tested again automatically: users abort
 // for faults that the canary cannot see, so another test would pass.
 constexpr const char* kAbortedByPerson = "Aborted";
-// The reason in a standby region. That region does not learn why the release was withdrawn, so it
-// treats the withdrawal as an abort after it has become the primary.
+// The reason that a standby region records when the primary region has withdrawn a release. The
+// standby does not learn why, so after a failover it treats the withdrawal like an abort by a user.
 constexpr const char* kWithdrawnByPrimary = "WithdrawnByPrimaryRegion";
 constexpr int64_t kEnoughVisitors = 100;
 constexpr int64_t kMostRestarts = 1;
 constexpr int64_t kMostInterruptions = 2;
-// Requests that stay open this long count as failed. New pods may need part of the time to warm up.
+// A request still open after this long counts as failed. The time allows new pods to warm up.
 constexpr seconds kLongestUnanswered{30};
 
 class CanarySteps {
@@ -49,9 +49,10 @@ class CanarySteps {
         if (record_.release != release_ || (!seen_.isNew && !record_.isAccepted())) {
             reset(seen_.isNew ? CanaryStep::Waiting : CanaryStep::Idle);
         } else if (record_.isWithdrawn() && !isAborted() && isUnlistedRelease(app_, observed_)) {
-            startAgain(0);  // a corrected port, health path or memory limit keeps the release's id
+            startAgain(0);  // retest after a fix that keeps the release's ID, such as a new port
         }
-        // The test waits again if a migration was added or corrected, which keeps the release's id.
+        // A migration can be added or corrected without changing the release's ID. A running test
+        // then goes back to Waiting until that migration has run.
         if ((record_.step == CanaryStep::Starting || record_.step == CanaryStep::Testing) &&
             !mayBegin()) {
             reset(CanaryStep::Waiting);
@@ -121,7 +122,7 @@ class CanarySteps {
     }
 
     void decide(CanaryStep step, const char* reason, const std::string& message) {
-        // The status has the same limit, so later plans report the same text.
+        // `status.canary.message` has the same limit, so storing the message does not change it.
         constexpr size_t kLongest = 1024;
         enter(step);
         record_.reason = reason;
@@ -264,7 +265,7 @@ class CanarySteps {
         resize();
     }
 
-    // Returns the record with the load balancers' current counts.
+    // Returns `status.canary` updated with the load balancers' current visitor counts.
     CanaryStatus counted(bool waitingHasFailed = false) const {
         auto counts = seen_.countsOfTest(record_.test());
         if (waitingHasFailed) {
@@ -277,9 +278,9 @@ class CanarySteps {
     }
 
     bool withdrawIfWorse() {
-        // The counts are not judged while pods are ready but no load balancer reaches one. No
-        // visitor is sent to them, and the errors may come from a lost node that Kubernetes has not
-        // noticed yet.
+        // If canary pods are ready but no load balancer reaches one, their node may be lost without
+        // Kubernetes having noticed yet. The errors may then not be the release's fault, and the
+        // pods get no more visitors, so the release is not withdrawn.
         if (seen_.readyPods > 0 && !seen_.anyReachesCanary()) {
             return false;
         }
@@ -296,16 +297,18 @@ class CanarySteps {
         return false;
     }
 
-    // Returns whether failures were lost with a replaced load balancer. Without those counts, a
-    // failing release would look like an idle one.
+    // Returns whether a suspect release now has fewer failed visitors than were recorded. That
+    // happens when a load balancer is replaced and loses its counts. The release would then look
+    // idle instead of failing, so the test must start again.
     bool losesCounts() const {
         return record_.doubt == CanaryDoubt::BadDraw && seen_.allReport &&
                counted().ofNew->failed < record_.ofNew->failed;
     }
 
     void test() {
-        // The test restarts after an edit that keeps the release id, because the counts belong to
-        // the earlier pods.
+        // The test starts again if an edit has replaced the canary pods without changing the
+        // release's ID, or if their node is lost. The visitor counts so far describe the earlier
+        // pods.
         if (!seen_.onlyCurrentPods || (seen_.nodeLost && !seen_.anyReachesCanary())) {
             startAgain(record_.interruptions);
         } else if (withdrawIfWorse() || withdrawIfCrashing() || skipIfPreviousIsBroken() ||
@@ -325,9 +328,9 @@ class CanarySteps {
     }
 
     void continueTest() {
-        // The share is renewed only while the canary can be judged, and expires otherwise. Counts
-        // are written only with a renewal, because each write of the status causes another
-        // reconcile.
+        // The load balancers send visitors to the canary only until `shareUntil`. It is extended
+        // here, but only while a load balancer reaches the canary. The visitor counts are saved at
+        // the same time and no more often, because each status write causes another reconcile.
         if (renewalIsDue() && seen_.anyReachesCanary()) {
             record_ = counted();
             resize();
@@ -340,8 +343,9 @@ class CanarySteps {
             now_ < record_.drawnAt() + kShortestDraw) {
             return;
         }
-        // Draws end with the test. While a release awaits a manual promotion for days, most
-        // visitors would meet an error at some time.
+        // followDraw() may start a new draw, that is, reassign the visitors to the two releases.
+        // With manual promotion, it is not called after the test's latest end. The release may wait
+        // for days then, and over so long a time most visitors would meet some error.
         if (spec_.automatic || now_ < latestEnd()) {
             followDraw();
         }
@@ -368,10 +372,12 @@ class CanarySteps {
 
     bool drawHasBeenGood() const { return !record_.doubt && record_.redrawnAt != base::WallTime(); }
 
-    // Returns whether a draw that was good, and now has errors, may be replaced. A good draw lasts
-    // until its visitors meet an error, but a draw without canary visitors lasts only seconds, so
-    // always drawing again would blame the errors of both releases on the new one. Two new draws
-    // find a release that breaks late: one at its first errors, and one at the end of the test.
+    // A draw is one random assignment of visitors to the two releases. Returns whether a draw that
+    // was good, but now shows errors, may be replaced. To catch a release that breaks late, that is
+    // allowed twice: at the new release's first errors, and at the end of the test.
+    //
+    // Replacing it at every error would bias the counts against the new release. Each draw with
+    // canary visitors would last until an error, while draws without them last only seconds.
     bool mayLeaveGoodDraw() const {
         if (now_ >= record_.endsAt) {
             return record_.drawnAt() < record_.endsAt;
@@ -459,7 +465,8 @@ class CanarySteps {
     void rememberStableRelease() {
         const auto& running = seen_.rolledOutRelease;
         if (!running.empty() && running != record_.stableRelease) {
-            // A release that was rolled back is not remembered as a good one.
+            // A return to `previousRelease` skips the canary test. After a rollback (`back`), the
+            // abandoned release must therefore not become `previousRelease`.
             const bool back = running == record_.previousRelease;
             const auto replaced = std::exchange(record_.stableRelease, running);
             record_.previousRelease = back ? "" : replaced;

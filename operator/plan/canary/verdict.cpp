@@ -7,7 +7,7 @@ namespace plan {
 
 double evidenceOfHarm(int64_t affectedNew, int64_t affectedOld, int64_t percent) {
     constexpr double kTolerated = 1.5;
-    // The hypotheses for a bad release: its visitors are affected this many times as often.
+    // The hypotheses for a bad release: it harms visitors 4, 16 or 256 times as often as the old.
     constexpr std::array kAlternatives{4.0, 16.0, 256.0};
     const double share = static_cast<double>(percent) / 100;
     const auto overall = [&](double ratio) { return ratio * share + 1 - share; };

@@ -1,9 +1,9 @@
 // Decides whether the visitors of a new release fare worse than those of the old release.
 //
-// The method is a sequential likelihood-ratio test of which release the affected visitors had. If
-// the new release's visitors are affected at most 1.5 times as often, the chance that faresWorse()
-// ever returns true is at most 0.1 %, however often it is called. Faults of both releases cancel
-// out.
+// A sequential likelihood-ratio test compares how many visitors of each release were affected, for
+// example by errors. A release is good if it affects visitors at most 1.5 times as often as the old
+// one. The chance that faresWorse() ever returns true for a good release is at most 0.1 %, however
+// often it is called. A fault that hits both releases alike does not count against the new one.
 #pragma once
 
 #include <cstdint>

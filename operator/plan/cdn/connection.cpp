@@ -17,8 +17,9 @@ namespace {
 
 constexpr const char* kConnectionPoll = "cdn/connection";
 
-// Returns since when the edges have had no response from an origin. An edge becomes ready only
-// after such a response, so a starting edge has had none.
+// Returns since when the nginx edges have had no response from their origin, or nullopt if there is
+// no such outage. An edge becomes ready only after its first response. So if no edge is ready yet,
+// the outage is counted from the start of one of them.
 std::optional<base::WallTime> edgesLackOriginSince(const api::ScalableApp& app,
                                                    const Observed& observed) {
     if (std::ranges::none_of(app.cdn.value().origins, &api::CdnOrigin::isWeb)) {
@@ -59,7 +60,7 @@ void reportEdgesWithoutServers(const api::ScalableApp& app, const Observed& obse
         out.conditions, [](const ExtraCondition& one) { return one.reason == "OriginDown"; });
     if (answers.empty()) {
         if (isStale || edgesLackOriginSince(app, observed)) {
-            // the connection poll starts after this time
+            // Reconcile again when edgeConnectionPolls() begins to test the edges' connection.
             sooner(out.requeueAfter, kNoServersAfter);
         }
     } else if (std::ranges::all_of(

@@ -1,16 +1,16 @@
-// The cache epoch of the edges. Every cached response belongs to an epoch, so a new epoch purges
-// the cache of every edge.
+// The cache epoch, a version of the content that the edges (nginx pods) cache. Every cached
+// response belongs to an epoch, so a new epoch purges the cache of every edge.
 //
-// - The epoch, such as "a93f01bc-5e8d2c10", has one part for the web tier's content and one for the
-//   purge token. With HTTP workers, a third part changes at the end of their rollouts.
-// - The token's part changes at once. The content's part changes only when the last old web pod is
-//   gone, even a terminating one, because an edge could cache that pod's responses under the new
-//   epoch. A Deployment that reports a complete rollout is therefore not enough.
-// - The content's part includes the Deployments' revision. A rollout that is reverted midway ends
-//   with the original content, but the responses cached from the other release must be dropped.
+// - An epoch such as "a93f01bc-5e8d2c10" has two hashes: of the web pods' template, and of
+//   `cdn.purgeToken`. Workers that serve HTTP add a third, which changes when their rollouts end.
+// - The token's hash changes at once. The template's hash changes only when the last old web pod is
+//   gone, or an edge could cache that pod's responses under the new epoch. Terminating pods count
+//   too, so it is not enough that the Deployment reports a complete rollout.
+// - The template's hash includes the Deployments' revision. So a rollout that is reverted midway
+//   also purges the cache, which may hold responses of the abandoned release.
 // - The epoch reaches an edge as a pod annotation, which the kubelet writes to a file within a
-//   second. A ConfigMap may take a minute, and a rollout would take longer and close visitors'
-//   connections.
+//   second. A ConfigMap may take a minute. Restarting the edges would take longer, and close
+//   visitors' connections.
 #pragma once
 
 #include <string>
@@ -22,7 +22,7 @@ namespace plan {
 
 struct Epoch {
     std::string value;
-    // False while web pods with other content still exist, so the epoch will change again.
+    // False while web pods of another release remain. `value` changes once they are gone.
     bool settled = false;
 };
 

@@ -1,5 +1,5 @@
 // The Deployments of the edge tier: a single one, or one for each named zone that has pods. The
-// returned pointers refer to the arguments.
+// returned pointers point into `observed`.
 #pragma once
 
 #include <string>
@@ -33,11 +33,10 @@ std::vector<const base::Json*> leavingEdges(const api::ScalableApp& app, const O
 // grace period.
 std::vector<const base::Json*> servingEdges(const Observed& observed);
 
-// Returns the edge pods that run but are not ready, because they wait for an origin.
+// Returns the edge pods that run but are not ready, because they cannot reach the application yet.
 std::vector<const base::Json*> startingEdges(const Observed& observed);
 
-// Returns whether a pod has ended or exceeded its grace period. A pod that outlasts that period is
-// on a lost node.
+// Whether a pod has ended, or is still terminating after its grace period, as on a lost node.
 bool hasExpiredGracePeriod(const base::Json& pod, base::WallTime now);
 
 }  // namespace plan

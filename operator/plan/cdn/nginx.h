@@ -1,22 +1,25 @@
-// Generates the configuration of an edge's nginx (1.22 or later), and the command that starts it.
-// README.md describes the steps of a request under a cache rule.
+// Generates the configuration of nginx (1.22 or later) for an edge, a caching pod of the CDN, and
+// the command that starts it. Only standard modules are used, so any stock nginx works. README.md
+// describes the steps of a request under a cache rule.
 //
-// - Only standard modules are used, so any stock nginx works.
-// - Several servers in one nginx are joined by Unix sockets. The public server has the cache. The
-//   servers of inner.conf fetch for it and write the lifetime into the response, which is the only
-//   way to limit stale-while-revalidate and stale-if-error. There is a server for each position in
-//   the order of origins, and one for each origin, with its own host name, TLS and DNS lookups. A
-//   cache hit passes only the public server, as does an uncached request whose only origin is the
-//   web tier.
-// - The epoch (epoch.h) is a file in a downward API volume, and the cache key includes the target
-//   of that volume's `..data` link ($realpath_root). The kubelet swaps link and file at once, so an
-//   edge serves the epoch that it reports, and a reused epoch never finds its earlier entries.
-// - Only connections to a load balancer are reused, briefly and for GET and HEAD (balancers.conf).
-//   Every other request gets a new connection, so a terminating web pod interrupts no request.
-// - A cached response that its origin has withdrawn is overwritten, as stock nginx cannot delete
-//   one.
-// - Counters are files that grow by one byte for each request. A directory listing reports their
-//   sizes, so no log parser or module is needed.
+// One nginx has several `server` blocks, joined by Unix sockets. The public server has the cache.
+// It fetches through inner servers (inner.conf), which write the cache lifetime into the response.
+// That is the only way to limit stale-while-revalidate and stale-if-error. One inner server tries a
+// request's first origin, the next one its second origin, and so on. Each origin also has its own
+// inner server, with its host name, TLS and DNS lookups. Cache hits skip the inner servers, and so
+// do uncached requests whose only origin is the web tier.
+//
+// The cache is purged by changing the epoch, the version of the cached content (epoch.h). The epoch
+// is a file in a downward API volume. On each change, the kubelet writes the volume to a new
+// directory, whose path ($realpath_root) is part of the cache key. So the key changes exactly when
+// the epoch does, and returning to an earlier epoch revives no cache entries. Stock nginx cannot
+// delete a single entry, so it overwrites the entry with an empty, expired response.
+//
+// Only connections to a load balancer are reused, briefly and for GET and HEAD (balancers.conf).
+// Every other request gets a new connection, so a terminating web pod interrupts no request.
+//
+// Requests are counted in files that grow by one byte for each request. A directory listing reports
+// the files' sizes, so no log parser or module is needed.
 #pragma once
 
 #include <cstdint>
@@ -42,21 +45,21 @@ int64_t spareMiB(const api::Cdn& cdn);
 struct NginxModel {
     std::string app;
     std::string webHost;  // the host of the origin `web`, which listens on port 80
-    // the web tier's health path; if empty, any response passes
+    // The web tier's health path. If it is empty, any response counts as healthy.
     std::string healthPath = "/healthz";
     std::vector<api::NameValue> healthHeaders = {};
-    int64_t originSeconds = 60;          // the timeout for an origin's response
-    int64_t idleSeconds = kIdleSeconds;  // the idle timeout of client connections
+    int64_t originSeconds = 60;  // the timeout for an origin's response
+    int64_t idleSeconds = kIdleSeconds;
     bool requestLogs = false;
     std::string ownHealthPath = {};  // the edge's own health path on the serving port; may be empty
-    bool marksSharedRequests = false;  // whether the load balancer has a canary
-    bool marksPriority = false;        // whether the load balancer has `bulkhead.order: Fair`
+    bool marksSharedRequests = false;  // marks requests that fill the cache, so canaries get none
+    bool marksPriority = false;        // whether to flag urgent requests (`bulkhead.order: Fair`)
     std::string bucketPath = {};       // the load balancer's path for the bucket; may be empty
     std::vector<std::string> publicPrefixes = {};  // the public prefixes below `bucketPath`
     api::Cdn cdn = {};
     ProxyLimits limits = edgeLimits(kDefaultProxyMiB, false);
-    std::optional<int64_t> trustedProxies = {};  // the number of proxies in front; unset if unknown
-    bool keepsConnections = false;               // true if the web origin is a load balancer
+    std::optional<int64_t> trustedProxies = {};  // the number of proxies before the edge, if known
+    bool keepsConnections = false;               // whether to reuse connections to load balancers
     bool tlsEndsInFront = false;
 };
 

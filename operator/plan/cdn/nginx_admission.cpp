@@ -10,14 +10,15 @@
 namespace plan::nginx {
 namespace {
 
-// Returns the limit on uncached requests. The remaining tenth is left for cache hits while the
-// origin stalls.
+// Returns the limit on uncached requests, which is 90 % of the limit on all requests. The rest
+// stays free for cache hits while the origin stalls.
 int64_t mostPassed(const ProxyLimits& limits) {
     return limits.requests * 9 / 10;
 }
 
-// Returns the limit on requests in the inner servers, where a cache miss counts twice. For a slow
-// client, each such request fills its buffers and a Unix socket.
+// Returns the limit on requests that nginx proxies to its own inner `server` blocks (nginx.h). A
+// cache miss goes through two such blocks, and so counts twice. The limit depends on memory,
+// because each request of a slow client fills nginx's buffers and those of a Unix socket.
 int64_t mostRelayed(const ProxyLimits& limits) {
     constexpr int64_t kBaseMiB = 32;
     constexpr int64_t kRelayKiB = 360;
@@ -36,8 +37,8 @@ std::string visitorLimits(const ProxyLimits& limits, int64_t requests) {
 }  // namespace
 
 int64_t workerConnections(const ProxyLimits& limits, bool twoPasses) {
-    // Besides the client's connection, a request has one to its origin and two for each inner
-    // server.
+    // Besides the client's connection, a request needs one connection to its origin, and two each
+    // time that nginx proxies it to itself. The total is divided between the two worker processes.
     return (limits.connections + limits.streams * (twoPasses ? 3 : 1) + limits.requests +
             2 * mostRelayed(limits)) /
            2;

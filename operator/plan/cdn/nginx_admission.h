@@ -1,4 +1,4 @@
-// Keeps an edge within its limits (common/proxy_limits.h), and reports their use.
+// Enforces an edge's limits on clients (common/proxy_limits.h), and reports how full the edge is.
 //
 // A request beyond a limit gets 503 on a connection that stays open. A connection beyond the limit
 // gets one response, and is then closed.
@@ -17,12 +17,13 @@ int64_t workerConnections(const ProxyLimits& limits, bool twoPasses);
 std::string admissionMaps(const ProxyLimits& limits);
 std::string usageLocations(const ProxyLimits& limits);
 
-// These return the limit directives for cached, uncached and relayed requests. Place each beside
-// the other `access_log` lines of its block.
+// These return the directives that limit cached requests, uncached requests, and requests that
+// nginx proxies to itself. Each includes an `access_log` line that counts refusals, so place it
+// beside the other `access_log` lines of its block.
 std::string admitCached(const ProxyLimits& limits);
 std::string admitPassed(const ProxyLimits& limits);
-std::string admitRelayed(const ProxyLimits& limits);  // goes into the inner server of an origin
-// Returns only the limits of admitPassed(), for a location that inherits its counters.
+std::string admitRelayed(const ProxyLimits& limits);  // for an origin's server block
+// Like admitPassed(), but without the `access_log` line, for a location that inherits that line.
 std::string passedLimits(const ProxyLimits& limits);
 
 // A regular expression for the decimal numbers above `limit`.

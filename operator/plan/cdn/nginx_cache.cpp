@@ -1,5 +1,5 @@
-// The cache of an edge: its rules, its locations in the public server, and its inner servers
-// (README.md).
+// Generates the caching part of an edge's nginx configuration: the cache rules, the locations that
+// visitors reach, and the internal server blocks that fetch from the origin. See README.md.
 #include <algorithm>
 #include <array>
 #include <map>
@@ -17,17 +17,17 @@ namespace {
 
 // How long a client may keep a stale response.
 constexpr int64_t kStaleClientSeconds = 5;
-// How long concurrent requests wait for one cache miss when its response may not be cacheable.
+// How long requests wait for another request to fill the cache, if the URL might be uncacheable.
 constexpr int64_t kBriefWaitSeconds = 5;
 
-// nginx removes these headers from a request under a cache rule, unless they are set explicitly.
+// nginx drops these request headers in a location with a cache, unless they are set explicitly.
 constexpr std::array kConditionHeaders{
     "range", "if-range", "if-match", "if-unmodified-since", "if-none-match", "if-modified-since"};
 // The edge sets these headers itself.
 constexpr std::array kHopHeaders{"host", "connection", "content-length", "transfer-encoding"};
 
 using Names = std::set<std::string>;
-// Returns the directives that set these request headers. A header with an empty value is removed.
+// Request headers by name. In headerRules(), an empty value removes the header.
 using HeaderValues = std::map<std::string, std::string>;
 
 std::string headerRules(const HeaderValues& headers) {
@@ -44,7 +44,8 @@ std::string headerVariable(std::string header) {
     return "$http_" + header;
 }
 
-// Returns a header's part of a cache key. The key has the value that the origin gets.
+// Returns the part of a cache key for one request header. For headers that the edge rewrites, the
+// key has the rewritten value, which is the one that the origin gets.
 std::string keyPart(const std::string& header) {
     static const HeaderValues kDecided{{"x-forwarded-for", "$edge_forwarded_for"},
                                        {"x-forwarded-host", "$edge_asked_host"},
@@ -54,7 +55,7 @@ std::string keyPart(const std::string& header) {
            (decided == kDecided.end() ? headerVariable(header) : decided->second);
 }
 
-// Returns the headers that a rule adds to its key.
+// Returns the request headers that the cache rule `path` adds to its cache key.
 Names keyedHeaders(const api::CdnPath& path) {
     Names out;
     for (const auto& header : path.cacheKey.headers) {
@@ -71,7 +72,7 @@ Names keyedHeaders(const api::CdnPath& path) {
     return out;
 }
 
-// Returns the headers of all cache keys, each with the number N of its variables (`$edge_sent_N`).
+// Maps each header of any cache key to the number N in its nginx variables, as in `$edge_sent_N`.
 std::map<std::string, std::string> numberedHeaders(const api::Cdn& cdn) {
     Names names(std::begin(kCacheKeyHeaders), std::end(kCacheKeyHeaders));
     for (const auto& path : cdn.paths) {
@@ -89,8 +90,9 @@ bool isAlwaysSent(const std::string& header) {
            std::ranges::contains(kCacheKeyHeaders, header);
 }
 
-// Returns the maps for each header of a cache key. `$edge_sent_N` is the header's value in a fetch
-// for the shared cache. `$edge_unsent_N` is its value under a rule that omits it from such a fetch.
+// Returns the nginx maps for each header N that any cache key uses. `$edge_sent_N` is the value
+// that the origin gets when the edge fills its cache. `$edge_unsent_N` is the visitor's value if
+// the cache rule for this URL withholds the header from the origin, and is empty otherwise.
 std::string keyedHeaderMaps(const api::Cdn& cdn) {
     std::string out;
     for (const auto& [name, index] : numberedHeaders(cdn)) {
@@ -110,8 +112,8 @@ std::string keyedHeaderMaps(const api::Cdn& cdn) {
     return out;
 }
 
-// Returns the directives of a fetch for the shared cache, which sends only the plain headers
-// (common/plain_headers.h) and those of the cache key.
+// Returns the header directives for a request that fills the shared cache. The request has only the
+// headers of the cache key and those that cannot be credentials (common/plain_headers.h).
 std::string plainHeadersOnly(const api::Cdn& cdn) {
     HeaderValues out{{"host", "$edge_host"}, {"connection", "close"}};
     for (const char* header : kPlainHeaders) {
@@ -126,8 +128,9 @@ std::string plainHeadersOnly(const api::Cdn& cdn) {
     return "            proxy_pass_request_headers off;\n" + headerRules(out);
 }
 
-// Returns the directives that remove all known headers, so that the inner server `probe` sees
-// whether any other is left. Cookies and conditional headers have variables, and need no probe.
+// Returns the directives that remove the headers of plain_headers.h and of the cache key from a
+// request. The internal server block `probe` then checks whether any header is left, which might be
+// a credential. Cookies and conditional headers are removed too, as they are checked separately.
 std::string otherHeadersOnly(const api::Cdn& cdn) {
     HeaderValues out;
     for (const auto& [name, index] : numberedHeaders(cdn)) {
@@ -145,7 +148,8 @@ std::string otherHeadersOnly(const api::Cdn& cdn) {
     return headerRules(out);
 }
 
-// Returns the maps for `$edge_uri_N`, the URL with only the query parameters in the key of rule N.
+// Returns the nginx maps that define `$edge_uri_N`: the request's URL, reduced to the query
+// parameters that cache rule N has in its cache key.
 std::string queryMaps(const api::Cdn& cdn) {
     std::string out;
     std::map<std::string, std::string> numbers;
@@ -156,8 +160,7 @@ std::string queryMaps(const api::Cdn& cdn) {
         }
         std::string arguments;
         for (const auto& name : *query) {
-            // The variables are numbered, because a parameter's name can be too long for a
-            // variable.
+            // The nginx variables are numbered, as a parameter's name can be too long for one.
             const auto [found, isNew] = numbers.emplace(name, number(std::ssize(numbers)));
             arguments += "$edge_arg_" + found->second;
             if (isNew) {
@@ -205,7 +208,7 @@ std::string mapLine(const std::string& from, const std::string& to) {
     return "        " + from + " \"" + to + "\";\n";
 }
 
-// Returns the lines with the Cache-Control that visitors get for each kind of response.
+// Returns the nginx map entries that choose the visitor's Cache-Control for each kind of response.
 std::string clientLines(const api::CdnPath& path, const std::string& index) {
     if (path.ttlFromOrigin) {
         return "";
@@ -219,9 +222,10 @@ std::string clientLines(const api::CdnPath& path, const std::string& index) {
            line("gone", path.negativeTTLSeconds) + mapLine(index + "/own", "private, no-cache");
 }
 
-// Returns the location that repeats a request uncached. nginx allows ten internal redirects, and on
-// a terminating edge, a request that uses all attempts and the next origin has none left for
-// @whole.
+// Returns the named location that repeats a request without the cache. Normally that is @whole,
+// which redirects to @attempt-1. If the web tier has fallback origins, @whole is skipped, because
+// nginx allows only ten internal redirects. In the worst case a request needs nine others: the edge
+// pod is terminating, all attempts fail, and the request goes on to the next origin.
 std::string repetitionLocation(const api::Cdn& cdn) {
     return cdn.origins.front().isWeb() && !hasOnlyWebOrigin(cdn) ? "@attempt-1" : "@whole";
 }
@@ -258,9 +262,9 @@ std::string requestMaps(const api::Cdn& cdn) {
 }
 
 std::string responseMaps(const api::Cdn& cdn) {
-    // A cached response may take an eighth of the spare disk space, rounded down to its first
-    // digit. Several responses must fit there at once, because the disk fills before nginx evicts
-    // anything.
+    // `tooLarge` is a regex for the sizes, in bytes, of responses too large to cache. nginx writes
+    // responses to the disk space beyond the cache size (spareMiB()) before it evicts anything, so
+    // several must fit there. The limit is an eighth of it, rounded down to one significant digit.
     const std::string digits = number((spareMiB(cdn) << 20) / 8);
     const std::string tooLarge = std::string("([") + digits[0] + "-9][0-9]{" +
                                  number(std::ssize(digits) - 1) + "}|[0-9]{" +
@@ -293,14 +297,16 @@ std::string innerServers(const NginxModel& model) {
 }
 
 // Returns the directives for a request that is forwarded with the visitor's own headers.
-// Revalidation is off, because nginx would apply a 304 for the visitor to its expired copy.
+// Revalidation is off, because nginx would take a 304 that is meant for the visitor as proof that
+// its own expired copy is still valid.
 std::string ownRules(const NginxModel& model) {
     HeaderValues headers{{"xedgestep", "own"}};
     for (const char* header : kConditionHeaders) {
         headers[header] = headerVariable(header);
     }
-    // Spellings with underscores are removed, because a later fetch for the cache (a refill) reads
-    // these headers from variables, which also match those spellings.
+    // Remove look-alikes of the address headers, such as X_Real_IP. A cache fill that follows this
+    // request reads the visitor's address from `$http_` variables, which treat "_" and "-" alike. A
+    // visitor could otherwise forge the address.
     for (const char* spelling : {"x_real_ip", "x-real_ip", "x_real-ip", "x_forwarded_for",
                                  "x-forwarded_for", "x_forwarded-for"}) {
         headers[spelling] = "";
@@ -327,8 +333,8 @@ std::string sharedRules() {
            "            proxy_pass http://shared$edge_lane$edge_url;\n";
 }
 
-// Returns a location for each kind of fetch and each timeout of the cache lock, because nginx
-// accepts no variable for that timeout.
+// Returns the locations that fetch from the origin: one for each request kind (ownRules() or
+// sharedRules()) and each proxy_cache_lock timeout. nginx accepts no variable for that timeout.
 std::string fetchLocations(const NginxModel& model) {
     const std::map<std::string, int64_t> waits{
         {"long", model.originSeconds}, {"brief", kBriefWaitSeconds}, {"none", 0}};
@@ -382,7 +388,7 @@ std::string ruleLocation(const api::CdnPath& path, const std::string& index) {
     if (!path.bypassCookies.empty()) {
         passes += passIf("$http_cookie ~ \"" + path.bypassPattern() + "\"");
     }
-    // Besides the headers, the cache key has three parts: the epoch, the host and the URL.
+    // The 3 stands for the key's parts other than headers: the cache's version, host and URL.
     const int64_t parts = 3 + std::ssize(kCacheKeyHeaders) + std::ssize(keyedHeaders(path));
     return begin +
            filled(withoutComments(kCdnCacheRuleConf),

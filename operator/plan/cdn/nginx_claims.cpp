@@ -22,8 +22,8 @@ std::vector<std::string> spellingsOf(std::string_view name) {
     return out;
 }
 
-// Returns one line that removes a header's spellings from index `first` on. It is compact, because
-// many locations repeat it.
+// Returns the directives that remove a header in each of its spellingsOf(), starting at index
+// `first`. They share one line to keep the configuration short, because many locations repeat them.
 std::string removalOf(std::string_view name, size_t first) {
     const auto spellings = spellingsOf(name);
     std::string out = "           ";

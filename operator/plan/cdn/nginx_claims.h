@@ -1,4 +1,4 @@
-// Keeps the headers in which a visitor claims an address, host or scheme from reaching an origin.
+// Removes the request headers with which a visitor could forge an address, host or scheme.
 #pragma once
 
 #include <string>
@@ -7,7 +7,7 @@
 
 namespace plan::nginx {
 
-// Returns the directives that remove those headers, for the server that connects to an origin.
+// Returns the directives that remove the forgeable headers, for an origin's server block.
 std::string withoutClaims(const NginxModel& model);
 
 }  // namespace plan::nginx

@@ -11,9 +11,10 @@ namespace plan::nginx {
 
 std::string number(int64_t value);
 
-// Returns the Unix socket of an inner server, which is a server in the same nginx.
+// Returns the Unix socket of a server block to which nginx proxies its own requests.
 std::string socketOf(const std::string& name);
-// Returns two upstream blocks, one for each value of `$edge_lane` (maps.conf).
+// Returns the upstream blocks NAME and NAME.b. Each internal server listens on two Unix sockets,
+// because one socket's backlog would be too small. `$edge_lane` (maps.conf) picks the upstream.
 std::string upstream(const std::string& name, const std::string& servers);
 std::string member(const std::string& name, const char* more = "");
 // serverOn() returns the opening of a server block on the named socket. inner() returns a whole
@@ -21,12 +22,12 @@ std::string member(const std::string& name, const char* more = "");
 std::string serverOn(const std::string& name);
 std::string inner(const std::string& name, const std::string& body);
 
-// Returns directives that jump to a named location if `condition` holds. `status` only triggers the
-// jump.
+// Returns directives that jump to a named location if `condition` holds. They do so by returning
+// `status` and catching it with error_page, so the client never sees that status.
 std::string divert(const std::string& condition, int status, const std::string& location);
 
-// Returns a directive that counts the request if the variable `condition` is set, or always if
-// `condition` is empty.
+// Returns a directive that adds the request to the counter `name` if the nginx variable `condition`
+// is set, or always if `condition` is empty.
 std::string tally(const char* name, const char* condition);
 // Returns how long the response to an uncached request may take to begin, or may pause.
 int64_t passedSeconds(const NginxModel& model);
@@ -40,29 +41,30 @@ std::string passRules(const NginxModel& model, bool interceptsErrors = false);
 inline constexpr const char* kPassWhole = "            return 461;\n";
 std::string wholeLocations(const NginxModel& model);
 
-// The directives of the request log, which are empty without `requestLogs`. nginx inherits no
-// directive into a block that has one of the same name, so place each beside the others of its
-// name.
+// These three return the directives for request logging, or "" without `requestLogs`. In nginx, a
+// block that has its own add_header, access_log or proxy_hide_header no longer inherits that
+// directive from the enclosing block. Such a block must repeat the logging directives.
 std::string requestLogFormat(const NginxModel& model);
-std::string requestLog(const NginxModel& model);  // goes beside access_log and proxy_hide_header
-std::string requestIdHeader(const NginxModel& model);  // goes beside add_header
+std::string requestLog(const NginxModel& model);  // for blocks with access_log or proxy_hide_header
+std::string requestIdHeader(const NginxModel& model);  // for blocks with add_header
 
-// Returns the cache's maps and inner servers.
+// Returns the cache's nginx maps, and the internal server blocks that fetch for the cache.
 std::string cacheServers(const NginxModel& model);
-// Returns the directives and locations in the public server that all cache rules share.
+// Returns the directives and locations that all cache rules share in the visitors' server block.
 std::string cacheLocations(const NginxModel& model);
 std::string ruleLocation(const api::CdnPath& path, const std::string& index);
 
-// stepOf() returns the upstream for the origin at `index`, with the later origins as its backup.
-// originServer() returns the inner server that connects to one origin.
+// stepOf() returns the upstream for the origin at `index`, which falls back to the later origins.
+// originServer() returns the internal server block that connects to one origin.
 std::string stepOf(const std::vector<api::CdnOrigin>& origins, size_t index);
 std::string originServer(const NginxModel& model, const api::CdnOrigin& origin);
 
-// Returns the header that marks a request for the shared cache, which the load balancer never sends
-// to a canary.
+// Returns the directive that flags a request whose response will be cached for all visitors. The
+// load balancer never sends such a request to a canary.
 std::string sharedRequestMark(const NginxModel& model);
 
-// Returns the priority header (common/edge_priority.h), or an empty string without `marksPriority`.
+// Returns the directive that sets the header for urgent requests (common/edge_priority.h), or an
+// empty string if `model.marksPriority` is false.
 std::string priorityMark(const NginxModel& model, const std::string& value);
 
 }  // namespace plan::nginx

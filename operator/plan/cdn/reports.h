@@ -1,6 +1,6 @@
-// The reports that the operator polls from the edges: their cache epoch, the origins that they
-// reach, and their counters. Each counter is a file as large as its count, reported by a directory
-// listing.
+// The reports that the operator polls from the nginx edges: the version of their cache (the epoch),
+// the origins that they reach, and their counters. An edge stores each counter as a file whose size
+// in bytes is the count, so one directory listing (GET /tally/) reports all counters.
 #pragma once
 
 #include <map>
@@ -14,7 +14,7 @@ namespace plan {
 
 struct Edge {
     std::string pod;
-    std::string epoch;                     // the cache epoch that the edge serves
+    std::string epoch;                     // the edge's cache version, which each purge changes
     std::vector<bool> originAnswers = {};  // whether each origin responds, in the order of the spec
     // Whether the edge recently served stale responses because an origin returned errors.
     bool staleForErrors = false;

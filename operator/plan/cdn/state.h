@@ -1,4 +1,4 @@
-// The status of the edge tier: its pods, their cache epoch, and whether they reach an origin.
+// The status of the edge tier: its pods, their cache version, and whether they reach an origin.
 #pragma once
 
 #include "plan/tier.h"

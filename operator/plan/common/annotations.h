@@ -8,7 +8,6 @@
 
 namespace plan {
 
-// Returns the value of the object's annotation, or "" if the annotation is missing.
 std::string annotationOf(const base::Json& object, const std::string& annotation);
 
 // Returns a patch that sets the annotation on exactly this object, identified by its UID.

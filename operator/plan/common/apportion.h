@@ -11,7 +11,8 @@
 
 namespace plan {
 
-// A zone of weight 0 gets no pod. With fewer pods than zones, the heaviest zones get them.
+// Returns the number of pods for each zone. A zone of weight 0 gets none. With fewer pods than
+// zones, the zones with the highest weights get them.
 std::vector<int64_t> shares(int64_t count, const std::vector<int64_t>& weights);
 
 }  // namespace plan

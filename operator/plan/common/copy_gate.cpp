@@ -12,8 +12,9 @@ namespace plan {
 
 using base::Json;
 
-// Unless they are streamed or masked, copies with shards or regions have no gate. Shards need their
-// pooler, and a standby region must not create a database of its own.
+// A gated copy of an application runs without its pooler and `geo` until its data is ready. That is
+// a problem for shards, which need the pooler, and for a standby region, which would create a
+// database of its own. So such copies are gated only if their data is streamed in or anonymized.
 bool isGated(const api::ScalableApp& app) {
     return app.copy && app.database &&
            (app.copy->streamed || !app.copy->mask.empty() || !(app.database->sharding || app.geo));
@@ -23,8 +24,9 @@ std::string isolationName(const api::ScalableApp& app) {
     return app.name + "-isolation";
 }
 
-// The status of a copy from before 0.9 has `step` but no `isolation`. If the status was lost, such
-// a copy is recognized by having web pods and no isolation policy.
+// Whether the network of this copy of an application is isolated. The default is true, except for
+// copies created before operator 0.9. The status of such an old copy has `step` but no `isolation`.
+// If the status was lost, an old copy is one that has web pods but no isolation NetworkPolicy.
 bool isIsolated(const api::ScalableApp& app, const Observed& observed) {
     if (app.copy->isolated) {
         return *app.copy->isolated;

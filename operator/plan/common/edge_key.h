@@ -10,16 +10,15 @@
 
 namespace plan {
 
-// The environment variable with the key in both tiers. Edges send its value in the header
-// X-Edge-Key.
+// The environment variable that gives edges and load balancers their shared secret key. Edges send
+// the key in the header X-Edge-Key.
 inline constexpr const char* kEdgeKeyVariable = "EDGE_KEY";
 
-// Returns the name of the Secret with the key.
 std::string edgeKeyName(const api::ScalableApp& app);
 
 base::Json edgeKeyVariable(const api::ScalableApp& app);
 
-// Whether one of these containers has the key's environment variable.
+// Whether one of these containers has the environment variable EDGE_KEY.
 bool haveEdgeKey(const base::Json& containers);
 
 }  // namespace plan

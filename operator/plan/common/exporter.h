@@ -13,10 +13,10 @@ namespace plan {
 inline constexpr int64_t kExporterPort = 9187;
 inline constexpr const char* kExporterContainer = "exporter";
 
-// Returns the bundle image (built from operator/patroni) that belongs to this operator version.
+// Returns this operator version's image with Patroni and the operator's Python programs.
 std::string newestBundleImage(const Observed& observed);
 
-// How the exporter reaches its server.
+// How the exporter connects to the PostgreSQL, PgBouncer or Redis server in its pod.
 struct ExporterAccess {
     base::Json env = base::Json::array();
     std::string volume = {};  // the volume with the server's Unix socket, if any
@@ -27,8 +27,8 @@ struct ExporterAccess {
 base::Json exporterContainer(const std::string& server, const std::string& image,
                              const ExporterAccess& access);
 
-// Adds `monitoring.exporters` to the inputs of a pod template (stateful/kept_template.h), so that
-// changing the field restarts the pods.
+// Adds `monitoring.exporters` to `inputs`, the values whose change restarts the pods
+// (stateful/kept_template.h).
 void addExporterInput(const api::ScalableApp& app, base::Json& inputs);
 
 }  // namespace plan

@@ -14,23 +14,24 @@
 namespace plan {
 
 struct Fill {
-    // The reason and the key identify the warning in the previous status. The message must not
-    // contain a measurement, which would cause a status write at each change.
+    // The warning to add. Its reason and key identify it in the previous status. Its message must
+    // not contain a measurement, which would cause a status write at each change.
     Warning warning;
-    // Empty if the server does not answer. An existing warning then stays.
+    // How full the resource is. Empty if the server did not answer; an existing warning then stays.
     std::optional<int64_t> percent;
     int64_t warnAt = kNearlyFullPercent;
 };
 
-// Adds at most one warning, because the status has room for few. An existing warning is preferred.
+// Adds at most one of the warnings in `fills`, because the status has room for few warnings. A
+// warning that the status already has is preferred.
 void warnOfFill(const api::ScalableApp& app, const std::vector<Fill>& fills,
                 std::vector<Warning>& out);
 
-// Returns text for a poll's digest. The text changes at the levels at which a warning with the
-// default threshold begins or ends.
+// Returns a text that changes only when `percent` crosses a level at which a warning with the
+// default `warnAt` begins or ends. Polling a pod causes a reconcile only if this text changes.
 std::string fillDigest(std::optional<int64_t> percent);
 
-// Returns `used` as a percentage of `room`, clamped to 0 to 100. Without any room it returns 100.
+// Returns `used` as a percentage of `room`, clamped to 0 to 100. Returns 100 if `room` is 0.
 int64_t percentUsed(int64_t used, int64_t room);
 
 }  // namespace plan

@@ -12,7 +12,6 @@
 
 namespace plan {
 
-// Replaces every occurrence of `mark` in `text` with `value`.
 void fillIn(std::string& text, const std::string& mark, const std::string& value);
 
 // Returns an embedded file (embedded.h) with each {{name}} replaced by its value.

@@ -5,12 +5,12 @@
 
 namespace plan {
 
-// The headers whose values the outermost load balancer or edge decides.
+// The headers that the outermost load balancer or edge sets itself.
 inline constexpr std::array kOwnForwardedHeaders{"x-real-ip", "x-forwarded-for", "x-forwarded-host",
                                                  "x-forwarded-proto"};
 
-// The headers that are removed if the spec describes the proxies in front. Some Ingress controllers
-// pass them on unchecked, so a visitor may have forged them.
+// The headers that are removed if the number of proxies in front is known (`trustedProxies`). Some
+// Ingress controllers pass them on unchecked, so a visitor may have forged them.
 inline constexpr std::array kUntrustedForwardedHeaders{
     "forwarded", "forwarded-for", "x-forwarded",
     // Headers with the visitor's address.

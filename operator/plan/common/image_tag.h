@@ -14,7 +14,7 @@ namespace plan {
 using Version = std::vector<int64_t>;
 
 struct ImageTag {
-    std::string program;  // the last part of the repository
+    std::string program;  // the last part of the repository, such as "redis"
     Version version;
     std::string text;
 };

@@ -81,7 +81,7 @@ bool mayRun(const Json& pod, base::WallTime now) {
            !(base::parseTime(base::viewAt(pod, "/metadata/deletionTimestamp"), due) && due <= now);
 }
 
-// The owners are checked as well as the pods, because the pod watch can lag behind their watches.
+// Deployments and other pod owners count too, because the pod watch may not show their pods yet.
 bool runsOrMayStartPods(const Json& object) {
     const auto kind = base::viewAt(object, "/kind");
     if (kind == "Deployment" || kind == "ReplicaSet") {
@@ -119,8 +119,8 @@ bool isUnderWay(const Json& job, const Observed& observed) {
 
 const Json* failedContainer(const std::vector<const Json*>& pods, bool initContainers) {
     for (const auto* pod : pods) {
-        // The main container is checked first, because a sidecar is often killed after it has
-        // failed.
+        // The main container is checked first, because a sidecar is often killed after the main
+        // container has failed.
         if (const auto end = api::mainContainerStatus(*pod).exit; end && end->code != 0) {
             return api::mainContainerStatusEntry(*pod);
         }

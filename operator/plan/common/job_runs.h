@@ -25,11 +25,11 @@ const base::Json* endedAs(const base::Json& job, const char* how);
 bool isFinished(const base::Json& job);
 // Whether the pod has not reached the phase Succeeded or Failed.
 bool isActivePod(const base::Json& pod);
-// Whether the pod is active and not past its termination grace period. A pod on a lost node stays
-// listed after that period.
+// Whether the pod is active and not past its termination grace period. The second check is for
+// deleted pods on a lost node, which stay listed after that period.
 bool mayRun(const base::Json& pod, base::WallTime now);
 // Whether the object is an active pod, or a Deployment, ReplicaSet, Job or CronJob that has pods or
-// may start one.
+// may create pods.
 bool runsOrMayStartPods(const base::Json& object);
 
 // Returns why the program of an unfinished Job has not started, or nothing once it has started.
@@ -39,7 +39,7 @@ std::optional<Cause> whyNotStarted(const base::Json& job, const Observed& observ
 bool isUnderWay(const base::Json& job, const Observed& observed);
 
 // Returns the status of the container that failed, or null if none did. Set `initContainers` only
-// for a failed Job, because sidecars also exit with an error when the main program ends.
+// for a failed Job: they include sidecars, which may exit with an error even after a success.
 const base::Json* failedContainer(const std::vector<const base::Json*>& pods, bool initContainers);
 
 // Returns a text like "exit code 3 of container task", or "" if no remaining pod shows a failure.

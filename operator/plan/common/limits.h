@@ -1,5 +1,5 @@
-// The header sizes and idle timeouts of the proxies. Each inner proxy accepts whatever an outer one
-// accepts. docs/web.md has the table.
+// The header sizes and idle timeouts of the edges and load balancers. Each proxy accepts whatever
+// the proxy in front of it accepts. docs/web.md lists the limits.
 #pragma once
 
 #include <cstdint>
@@ -15,10 +15,10 @@ inline constexpr int64_t kHeaderBytes = 32 << 10;
 inline constexpr int64_t kHeaderRoom = kHeaderBytes + (8 << 10);
 inline constexpr int64_t kIdleSeconds = 75;
 
-// Returns the idle timeout of client connections. It is longer than that of any proxy in front,
-// which could otherwise send a request on a closing connection. Most load balancers and ingress
-// controllers use 60 s, and Google's use 600 s. Only an Ingress or a Gateway gets the long timeout,
-// because direct visitors would use up all connections in that time.
+// Returns the idle timeout of client connections. It must exceed that of any proxy in front, which
+// could otherwise send a request on a closing connection. Most such proxies use 60 s, but Google's
+// use 600 s, so the timeout is 650 s behind an Ingress or a Gateway. Elsewhere it is kIdleSeconds,
+// because visitors connect directly, and idle ones would use up all connections.
 int64_t idleSeconds(const api::ScalableApp& app);
 
 }  // namespace plan

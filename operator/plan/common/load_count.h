@@ -1,5 +1,5 @@
-// Marks workloads whose replica count follows the load instead of the spec. A change of such a
-// count does not make the application unsettled.
+// Marks workloads whose replica count follows the load instead of the spec. When such a count
+// changes, the status does not report a change in progress.
 #pragma once
 
 #include "base/json.h"

@@ -1,5 +1,5 @@
-// Marks autoscalers whose `minReplicas` follows the load or the time. A change of only that minimum
-// does not make the application unsettled.
+// Marks autoscalers whose `minReplicas` the operator adjusts to the load or the time. When only
+// that minimum changes, the application's status does not report a change in progress.
 #pragma once
 
 #include <cstdint>
@@ -10,8 +10,8 @@
 
 namespace plan {
 
-// Annotates the autoscaler. `follows` explains the minimum to users, as in "5 requests in flight
-// per pod". `total` is the minimum of all zones together.
+// Marks the autoscaler with annotations. `follows` tells users what the minimum is based on, such
+// as "5 requests in flight per pod". `total` is the sum of the minimums of all zones.
 void markLoadMinimum(base::Json& autoscaler, const std::string& follows, int64_t total);
 
 // Returns the `total` that markLoadMinimum() recorded, or nothing if the autoscaler is not marked.

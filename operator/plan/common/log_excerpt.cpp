@@ -17,7 +17,8 @@ namespace {
 
 constexpr size_t kMaxLines = 20;
 constexpr size_t kMaxLineBytes = 300;
-// The kubelet keeps the last 2048 bytes, so a log of about this size may begin inside a secret.
+// A log of this size may have been cut, because the kubelet keeps only the last 2048 bytes. Its
+// first line is dropped, because the cut may be in the middle of a secret.
 constexpr size_t kTruncatedBytes = 2000;
 constexpr const char* kMask = "***";
 
@@ -76,8 +77,8 @@ SecretVariables secretVariablesOf(const api::ScalableApp& app) {
     return out;
 }
 
-// Whether the mount is one of the user's own Secrets. The operator's Secrets are mounted under
-// /bindings, and their passwords are masked because they look random.
+// Whether the mount is one of the user's own Secrets. The operator's Secrets, under /bindings, do
+// not count, because withoutRandomWords() masks their passwords anyway.
 bool mountsUsersSecret(const base::Json& pod, const base::Json& mount) {
     const auto isMountedSecret = [&](const base::Json& volume) {
         return base::viewAt(volume, "/name") == base::viewAt(mount, "/name") &&
@@ -126,7 +127,7 @@ bool namesError(std::string_view name) {
            std::ranges::any_of(kEndings, [&](const char* one) { return name.ends_with(one); });
 }
 
-// Whether the value of a structured log's field is a level, a time or an SQLSTATE, and so no secret.
+// Whether `name` and the text `after` it form a harmless log field, such as `level=info`.
 bool isPlainLogField(std::string_view name, std::string_view after) {
     static const std::regex kField(
         R"re(level["']?[=:] ?"?(trace|debug|info|warn|warning|error|fatal|panic)"?([ ,}].*)?|)re"
@@ -141,13 +142,13 @@ bool followsStartOfMap(std::string_view before) {
     return before.contains("map[") || before.contains('{');
 }
 
-// Whether the name is in a printed map, or its value is a quoted string.
+// Whether the text around a name in a log line looks like `{name: value` or `name: "value"`.
 bool looksLikeMapEntry(std::string_view before, std::string_view after) {
     return followsStartOfMap(before) || after.starts_with(": '") || after.starts_with(": \"");
 }
 
-// Whether `name` may be a key of a Secret. `before` and `after` are the rest of its line. A key may
-// be in any letter case, so only names that are known to be something else are exempt.
+// Whether `name` in a log line may be a key of a Secret whose keys are unknown, as with `envFrom`.
+// If in doubt, it returns true. `before` and `after` are the parts of the line around `name`.
 bool mayBeKey(std::string_view before, std::string_view name, std::string_view after) {
     if (introducesMessage(name) && isPlainLogField(name, after)) {
         return false;
@@ -162,13 +163,14 @@ bool mayBeKey(std::string_view before, std::string_view name, std::string_view a
         before.ends_with("::") || after.starts_with("::") || after.starts_with("://");
     const bool isTimeOrAddress = std::ranges::any_of(name, isDigit) &&
                                  name.find_first_not_of("0123456789-TZ") == std::string_view::npos;
-    // Node.js prints a large object with one entry on each line.
+    // An indented `name: '...'` counts too: Node.js prints large objects one entry per line.
     const bool isEntry =
         followsStartOfMap(before) || (before.starts_with(' ') && after.starts_with(": '"));
     return !isScopeOrUrl && !isTimeOrAddress && (isEntry || !namesError(name));
 }
 
-// Returns the mask for the rest of a line. A common system error in that text stays readable.
+// Returns the text that replaces the rest of a log line after a secret's name: "***", followed by a
+// common system error if the replaced text contains one.
 std::string maskOf(std::string_view lowerRest) {
     for (const char* error :
          {"no such file or directory", "not found", "permission denied", "connection refused",
@@ -180,8 +182,8 @@ std::string maskOf(std::string_view lowerRest) {
     return kMask;
 }
 
-// Masks the values of secret names in `NAME=value`, `name: value` and `"name" => value`. The whole
-// rest of the line is masked, because the end of a value cannot be recognized.
+// Masks the value in `NAME=value`, `name: value` or `"name" => value` if the name may be a
+// secret's. The whole rest of the line is masked, because the end of a value cannot be recognized.
 std::string withoutNamedValues(const std::string& line, const SecretVariables& secrets) {
     const auto isOfName = [](char c) { return isAlphanumeric(c) || c == '_' || c == '-'; };
     const auto lower = base::lowerCase(line);
@@ -193,7 +195,7 @@ std::string withoutNamedValues(const std::string& line, const SecretVariables& s
             --begin;
         }
         const auto name = std::string_view(line).substr(begin, end - begin);
-        // A declared name may have dots, so it can begin before `name`.
+        // `name` stops at a dot: it is only "key" for the variable "app.key". So look further left.
         const auto isDeclared = [&](const std::string& declared) {
             const size_t from = begin - std::min(begin, declared.size() - 1);
             return std::string_view(lower).substr(from, end - from).contains(declared);
@@ -212,8 +214,8 @@ std::string withoutNamedValues(const std::string& line, const SecretVariables& s
     return line;
 }
 
-// Whether the line looks like part of a PEM key. Slashes split such a line into words that are too
-// short to be masked one by one.
+// Whether the line looks like part of a PEM key. Such a line is masked as a whole, because its
+// slashes can split it into words that are too short for withoutRandomWords() to mask.
 bool isBase64Line(const std::string& line) {
     constexpr size_t kShortestLine = 60;
     const auto text = std::string_view(line).substr(line.find_first_not_of(' '));

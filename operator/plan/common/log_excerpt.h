@@ -1,9 +1,10 @@
-// Masks credentials in the end of a container's log, so that it can go into a status, which more
-// people may read than the log.
+// Masks credentials in the last lines of a container's log, so that the lines can go into a status.
+// More people may read the status than the log.
 //
 // The operator cannot read Secrets, so it masks by pattern: passwords in URLs, long random words,
-// and the rest of a line after a name that suggests a credential or that the spec fills from a
-// Secret. If a pod gets a whole Secret, in `envFrom` or a volume, any name may be a key.
+// and the text after `NAME=` or `NAME:` if NAME suggests a credential or is a variable from a
+// Secret. If a pod gets a whole Secret, in `envFrom` or a volume, the Secret's keys are unknown, so
+// the text after almost every NAME is masked.
 #pragma once
 
 #include <string>

@@ -10,7 +10,7 @@ namespace {
 
 using base::Json;
 
-// Returns any web Deployment, or null. The Deployments of all zones have the same bindings.
+// Returns any web Deployment, or null. Every zone's Deployment has the same connection settings.
 const Json* anyWebDeployment(const Observed& observed) {
     for (const auto* child : childrenOf(observed, kWebTier)) {
         if (base::viewAt(*child, "/kind") == "Deployment") {

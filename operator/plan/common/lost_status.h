@@ -11,8 +11,8 @@
 
 namespace plan {
 
-// Whether the application has a web Deployment although its status records no plan. This is true
-// for only one reconcile, so a tier has to write what it recovers into its status.
+// Whether the application has a web Deployment although its status shows no earlier reconcile. This
+// holds for one reconcile only, so a tier must write whatever it recovers into the new status.
 bool hasLostStatus(const api::ScalableApp& app, const Observed& observed);
 
 // Whether one of the objects is older than the ScalableApp, and so belonged to an earlier one.

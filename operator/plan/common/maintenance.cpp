@@ -26,9 +26,9 @@ std::vector<const Json*> activePodsOfTier(const Observed& observed, const char* 
     return out;
 }
 
-// Whether the load balancers' Deployment has only pods with the maintenance page. The pod watch can
-// lag: if maintenance was just ended and begun again, only the Deployment shows that pods without
-// the page are starting.
+// Whether all load balancer pods serve the maintenance page, according to their Deployment. The
+// cached pods can be outdated: if maintenance was just switched off and on again, pods without the
+// page may be starting that the cache does not have yet.
 bool balancersHaveOnlyThePage(const api::ScalableApp& app, const Observed& observed) {
     const auto* before = api::findCondition(app.status.conditions, "InMaintenance");
     const bool wasInForce = before != nullptr && before->status == api::kTrue;
@@ -39,9 +39,8 @@ bool balancersHaveOnlyThePage(const api::ScalableApp& app, const Observed& obser
     });
 }
 
-// Whether every visitor gets the maintenance page. A terminating load balancer with the earlier
-// configuration still forwards requests on its open connections, and so does an edge that is being
-// removed.
+// Whether every visitor gets the maintenance page. That is not yet so while an old load balancer or
+// a removed edge is terminating, because it still forwards requests on its open connections.
 bool visitorsGetThePage(const api::ScalableApp& app, const Observed& observed) {
     const auto pods = activePodsOfTier(observed, "loadBalancer");
     return innerEntryOf(app, observed) == "loadBalancer" && !leadsTo(app, observed, "web") &&

@@ -12,7 +12,7 @@ namespace plan {
 // The load balancer pods' annotation with the HTML that replaces the application's responses.
 inline constexpr const char* kMaintenancePageAnnotation = "scalableapp.dev/maintenance.html";
 
-// The annotation with the same HTML, which the load balancers send only while `web.rollout:
+// The annotation with the maintenance page that the load balancers send only while `web.rollout:
 // Recreate` interrupts the application.
 inline constexpr const char* kInterruptionPageAnnotation = "scalableapp.dev/interruption.html";
 

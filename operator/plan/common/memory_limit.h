@@ -13,7 +13,7 @@ namespace plan {
 
 inline constexpr int64_t kNearlyFullPercent = 80;
 
-// Returns the number of clients at which the status starts to warn.
+// Returns the number of clients at which the status warns, for a server that fits `room` clients.
 constexpr int64_t nearlyFullAt(int64_t room) {
     return room * kNearlyFullPercent / 100;
 }

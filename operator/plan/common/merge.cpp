@@ -14,7 +14,7 @@ void refusePart(Cause problem, TierIntents& out) {
 
 // NOLINTNEXTLINE(performance-unnecessary-value-param): it is moved from through the bindings
 void mergeIntents(TierIntents part, TierIntents& out) {
-    // This binding stops compiling when TierIntents gets a new field, so no field can be forgotten.
+    // This line stops compiling when TierIntents gets a new field, so no field can be forgotten.
     auto& [objects, secrets, commands, scales, annotations, patches, events, replaced, staying,
            problem, problemOfPart, requeueAfter] = part;
     append(std::move(secrets), out.secrets);

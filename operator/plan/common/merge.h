@@ -1,4 +1,4 @@
-// Merges the intents of a tier's parts, such as the clusters of a sharded database.
+// Merges what the parts of a tier have planned, such as the clusters of a sharded database.
 #pragma once
 
 #include <iterator>

@@ -1,4 +1,4 @@
-// The names and labels of an application's children. They are part of the contract with users.
+// The names and labels of the objects that an application owns. Users rely on them.
 #pragma once
 
 #include <string>
@@ -11,8 +11,8 @@ namespace plan {
 inline constexpr const char* kBalancerTier = "loadBalancer";
 inline constexpr const char* kJobsTier = "jobs";
 
-// A `tier` argument of the form "TIER/SET" means the children of one set in that tier. These
-// functions return the two parts.
+// A `tier` argument may have the form "TIER/SET", where SET names a group of objects within the
+// tier, such as one database cluster. These functions return the two parts.
 std::string tierIn(const std::string& tier);
 std::string setIn(const std::string& tier);  // empty if `tier` names no set
 
@@ -21,9 +21,9 @@ base::Json labelsFor(const api::ScalableApp& app, const std::string& tier);
 // immutable.
 base::Json selectorFor(const api::ScalableApp& app, const std::string& tier);
 
-// distinctSelector() adds one of these labels to a selector, because some admission policies refuse
-// two Services with the same selector. Every pod of a tier has always had these labels, and no
-// patch can change them, so the selector still matches the same pods.
+// The labels that distinctSelector() can add to a selector, because some admission policies refuse
+// two Services with the same selector. Every pod of a tier has these labels, so the longer selector
+// still matches the same pods. No pod template patch can change them.
 enum class SelectorMark { Component, Instance, PartOf };
 base::Json distinctSelector(base::Json selector, SelectorMark mark);
 
@@ -31,8 +31,7 @@ base::Json distinctSelector(base::Json selector, SelectorMark mark);
 base::Json childOf(const api::ScalableApp& app, const std::string& apiVersion,
                    const std::string& kind, const std::string& name, const std::string& tier);
 
-// Returns the fully qualified name of a Service. HAProxy's and nginx's resolvers use no search
-// list.
+// Returns a Service's fully qualified name, because HAProxy and nginx ignore DNS search domains.
 std::string qualifiedHostOf(const api::ScalableApp& app, const std::string& service);
 
 }  // namespace plan

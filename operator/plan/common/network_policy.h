@@ -32,8 +32,8 @@ std::string operatorNamespaceIn(const base::Json& policy);
 
 struct AllowedPorts {
     std::vector<int64_t> application;  // for pods that run the application's own programs
-    std::vector<int64_t> operator_;    // for the operator
-    // The ports that Environment::scrapers may reach, in addition to the exporter's port.
+    std::vector<int64_t> operator_;
+    // The ports that metrics scrapers such as Prometheus may reach, besides the exporter's port.
     std::vector<int64_t> metrics = {};
     std::vector<Opening> further = {};
 };
@@ -42,7 +42,7 @@ struct AllowedPorts {
 base::Json closedTo(const api::ScalableApp& app, const std::string& name, const std::string& tier,
                     const AllowedPorts& ports, const Environment& environment);
 
-// Reads Environment::scrapers back from the NetworkPolicies that the operator has created.
+// Returns the metrics scrapers that the operator's existing NetworkPolicies admit.
 base::Json scrapersSeen(const std::vector<base::Json>& children);
 
 }  // namespace plan

@@ -9,7 +9,8 @@
 
 namespace plan {
 
-// This delay is longer than DNS and health checks need to find a pod that has become ready.
+// How long a proxy may reach no web pod before this is reported. It is longer than DNS and health
+// checks need to find a pod that has become ready.
 inline constexpr std::chrono::seconds kNoServersAfter{30};
 
 inline constexpr Remedy kNoServersRemedy{

@@ -1,4 +1,4 @@
-// The request headers that may reach an origin in a fetch whose response is stored for all visitors.
+// The request headers that an edge may forward when the response will be cached for all visitors.
 // Any other header may be a credential.
 #pragma once
 

@@ -1,4 +1,4 @@
-// Helpers for sending one poll to several pods, and for reading their answers.
+// Helpers for polls, the operator's repeated read-only requests to pods, and for their answers.
 #pragma once
 
 #include <chrono>
@@ -12,14 +12,15 @@
 
 namespace plan {
 
-// Returns a copy of `poll` with the id "ID/POD" for each pod that has an address.
+// Returns a copy of `poll` for each pod that has an IP address, with "/POD" appended to its id.
 std::vector<PodRequest> pollEach(const std::vector<const base::Json*>& pods,
                                  const PodRequest& poll);
 
-// Adds a poll. If `polls` already has its id, that poll gets the shorter interval and both digests.
+// Adds a poll. If `polls` already has one with the same id, the two are merged: the shorter
+// interval applies, and a change that either poll watches for causes a reconcile.
 void addPoll(std::vector<PodRequest>& polls, PodRequest poll);
 
-// The digest function for a poll whose response body does not matter.
+// A poll's digest function that ignores the body, so only a new status code causes a reconcile.
 std::string ignoreBody(const PodAnswer& answer);
 
 // Returns the answers to a poll by pod name, as pointers into `observed`. Pods that did not answer

@@ -8,9 +8,9 @@
 namespace plan {
 namespace {
 
-// The usual number of a proxy's connections, streams and requests, and the memory that each one can
-// take. If requests pass through the proxy twice, a slow client also fills a Unix socket with 230
-// KiB.
+// A proxy's default limits on connections, streams (such as WebSockets) and requests, and the
+// memory that each can take. A request takes more if the proxy relays it to itself (`twoPasses`): a
+// slow client then also fills the Unix socket between the two passes, which holds 230 KiB.
 struct ProxyBudget {
     int64_t baseMiB = 0;
     int64_t connections = 0;
@@ -24,7 +24,7 @@ struct ProxyBudget {
 ProxyLimits limitsWithin(int64_t memoryMiB, const ProxyBudget& budget) {
     constexpr int64_t kFewestRequests = 100;
     // The limits grow with the memory by at most this factor. Beyond it, a proxy runs out of CPU
-    // and ports first, and nginx counts only to 65,535.
+    // and ports before memory, and nginx accepts no limit above 65,535.
     constexpr int64_t kLargestScale = 6;
     constexpr int64_t kStepMiB = 64;
     const int64_t neededKiB = budget.connections * budget.connectionKiB +

@@ -1,8 +1,8 @@
-// Derives from its memory limit how many clients one load balancer or edge admits.
+// Computes how many clients one load balancer or edge admits, based on its memory limit.
 //
-// A request can fill several buffers, so the limit on requests always fits the memory. The limits
-// on connections and streams have a minimum that applies even with little memory.
-// tests/bench/capacity measures the costs.
+// With little memory, fewer concurrent requests are admitted, because each can fill several
+// buffers. The limits on connections and streams (such as WebSockets) never fall below their
+// defaults. tests/bench/capacity measures the memory that each client takes.
 #pragma once
 
 #include <cstdint>
@@ -23,11 +23,11 @@ struct ProxyLimits {
     int64_t streams = 0;      // WebSockets and event streams
     int64_t requests = 0;     // other requests in flight
     int64_t memoryMiB = 0;
-    int64_t safeMiB = 0;  // the smallest memory limit that holds all admitted clients
+    int64_t safeMiB = 0;  // the memory limit that is enough if all the limits above are reached
 };
 
-// `twoPasses` is true if requests go through the proxy twice, as they do with a retry backoff or
-// with several origins.
+// `twoPasses` is true if the proxy relays each request to itself, which takes more memory. A load
+// balancer does so for a retry backoff, and an edge if it has an origin other than the web tier.
 ProxyLimits balancerLimits(int64_t memoryMiB, bool twoPasses);
 ProxyLimits edgeLimits(int64_t memoryMiB, bool twoPasses);
 
@@ -44,8 +44,8 @@ struct ProxyMemoryRisk {
     std::string remedy;
 };
 
-// Returns a risk for the load balancers and for the edges if they admit more than their memory
-// holds.
+// Returns one entry for each proxy tier (load balancers, edges) that admits more clients than its
+// memory limit can hold.
 std::vector<ProxyMemoryRisk> proxyMemoryRisks(const api::ScalableApp& app);
 
 }  // namespace plan

@@ -17,10 +17,11 @@ inline constexpr const char* kProxyUsagePath = "/usage";
 inline constexpr const char* kBalancerNearlyFull = "BalancerNearlyFull";
 inline constexpr const char* kEdgeNearlyFull = "EdgeNearlyFull";
 
-// A site no longer counts as hanging after this long without another request.
+// How long hung requests count as evidence that the site hangs, if no further request arrives.
 inline constexpr std::chrono::milliseconds kHungRequestsKept = std::chrono::minutes(10);
 
-// The weight of a request that hung and then failed. A request that its client abandoned weighs 1.
+// HungRequests::weight rises by this much for a hung request that fails, and by 1 for one that its
+// client abandons.
 inline constexpr int64_t kWeightOfHungFailure = 5;
 
 // The requests that have hung since a load balancer last got a response from a web pod. The times
@@ -40,19 +41,19 @@ struct HungHomePage {
     std::chrono::milliseconds sinceLastCheck{};
 };
 
-// Counts of requests by outcome. Each request counts as answered, failed or a probe, unless its
-// client disconnected early.
+// Counts of requests by outcome. A request counts in exactly one of `answered`, `failed` and
+// `probes` (health checks and the like), or in none if its client disconnected early.
 struct RequestOutcomes {
     int64_t answered = 0;
     int64_t failed = 0;
     int64_t probes = 0;
-    int64_t leftLate = 0;  // abandoned requests while the web pods were not overloaded
+    int64_t leftLate = 0;  // requests abandoned after a long wait, while there was no overload
     int64_t bucketAnswered = 0;
     int64_t bucketFailed = 0;
-    std::chrono::milliseconds sinceAnswer{};  // since a web pod last responded
+    std::chrono::milliseconds sinceAnswer{};  // the time since a web pod last responded
     std::optional<HungRequests> hung = {};
     std::optional<HungHomePage> hungHome = {};
-    std::chrono::milliseconds sinceHomeServed{};  // since a home page check last got 2xx
+    std::chrono::milliseconds sinceHomeServed{};  // the age of the last 2xx home page check
 };
 
 struct ProxyUsage {
@@ -65,9 +66,9 @@ struct ProxyUsage {
     int64_t refused = 0;    // requests beyond `maxRequests`
     int64_t abandoned = 0;  // requests that visitors gave up after a long wait
     int64_t shed = 0;       // responses with 503 or 504 while the web pods were overloaded
-    int64_t timed = 0;      // responses compared with `monitoring.slowMilliseconds`
-    int64_t slow = 0;       // timed responses that were slower than that threshold
-    int64_t replaced = 0;   // responses replaced by a static one with a status below 500
+    int64_t timed = 0;      // responses whose duration was measured
+    int64_t slow = 0;       // measured responses slower than `monitoring.slowMilliseconds`
+    int64_t replaced = 0;   // uses of a `degradation.staticResponse` with a status below 500
     std::optional<RequestOutcomes> outcomes = {};
     bool interrupted = false;  // the proxy sends the maintenance page for `web.rollout: Recreate`
     std::string version = {};  // the nginx version of an edge
@@ -91,8 +92,8 @@ struct FullProxyFields {
 // Warns if a proxy pod is nearly full or has recently refused requests.
 void warnOfFullProxies(const Observed& observed, const FullProxyFields& words, TierState& out);
 
-// Returns the series of a StatusMetric: 1 while the status has a warning with this reason, and
-// otherwise none.
+// Returns the values of a metric: one series with the value 1 while the status has a warning with
+// this reason, and otherwise no series.
 std::map<std::string, double> fullProxySeries(const api::AppStatus& status, const char* reason);
 
 }  // namespace plan

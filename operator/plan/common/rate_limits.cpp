@@ -25,8 +25,8 @@ std::string rateLimitName(const std::vector<api::RateLimit>& limits, size_t inde
     return "`resilience.rateLimits[" + std::to_string(index) + "]` (" + limits[index].path + ")";
 }
 
-// Describes how an earlier rate limit takes requests from the one at `index`. Returns "" if none
-// does.
+// Returns a message if an earlier rate limit in the list matches requests that are meant for the
+// limit at `index`, and otherwise "".
 std::string shadowingMessage(const std::vector<api::RateLimit>& limits, size_t index) {
     const auto& limit = limits[index];
     auto left = methodSetOf(limit);

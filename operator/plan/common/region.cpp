@@ -66,8 +66,9 @@ std::optional<api::ScalableApp> limitedToRegion(const api::ScalableApp& app) {
 
 std::string purgeOfRegions(const api::ScalableApp& app) {
     const auto& region = *app.status.geo;
-    // `flushedTerm` is included so that the edges are purged again after Redis is flushed. The
-    // flush may end after requests are no longer held back.
+    // After a change of the primary region, the edges may cache responses built from stale Redis
+    // data. `flushedTerm` changes once that data has been removed. It is part of the returned purge
+    // token, so that the edges are then purged again.
     return region.peerPurge +
            (region.forcedTerm > 0 ? std::format("/{}", *region.forcedTerm) : "") +
            (region.takeoverTerm == 0

@@ -7,7 +7,8 @@
 
 namespace plan {
 
-// Checks the running pods instead of the spec, because a LimitRange may have given them requests.
+// Warns if pods of the tier request neither CPU nor memory. The running pods are checked instead of
+// the spec, because a LimitRange may have given them requests.
 void warnOfMissingRequests(const Observed& observed, const std::string& tier,
                            const std::string& field, TierState& out);
 

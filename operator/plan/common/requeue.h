@@ -9,7 +9,7 @@
 
 namespace plan {
 
-// Lowers `time` to `other`, if `other` is set and shorter. An unset `time` takes `other`.
+// Sets `time` to the shorter of the two delays. An unset delay counts as infinite.
 inline void sooner(std::optional<std::chrono::milliseconds>& time,
                    const std::optional<std::chrono::milliseconds>& other) {
     if (other) {

@@ -32,12 +32,12 @@ std::string unfinished(const Workload& workload, int64_t wanted, int64_t availab
 
 std::vector<const base::Json*> readyPodsOf(const std::vector<const base::Json*>& children);
 
-// Returns a single point of failure if all the ready pods are on one node or in one zone.
+// Reports a single point of failure if all ready pods are on one node or in one zone.
 std::vector<SinglePoint> sharedPlaces(const char* tier,
                                       const std::vector<const base::Json*>& readyPods);
 
-// Returns the hop of a tier that works while its condition is True, or nothing if the status lacks
-// the condition.
+// Returns the tier's entry in the request path that the plugin shows. The entry counts as working
+// while `condition` is True. Returns nothing if the status lacks the condition.
 std::optional<Hop> hopByCondition(const HopEvidence& seen, const char* tier, const char* condition);
 
 }  // namespace plan

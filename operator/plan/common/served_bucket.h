@@ -7,7 +7,7 @@
 
 namespace plan {
 
-// Returns "" if the bucket is external or no load balancer routes to it.
+// Returns the path, or "" if the bucket is external or no load balancer routes to it.
 inline std::string servedBucketPath(const api::ScalableApp& app) {
     return app.bucket && app.bucket->isOwn() && app.hasLoadBalancerTier() ? app.bucket->path : "";
 }

@@ -11,8 +11,8 @@ bool serversAreReady(const api::ScalableApp& app, const Observed& observed) {
         if (tier.bindings == nullptr || !tier.wanted(app)) {
             return true;
         }
-        // While a release is held back, the servers are configured for both the serving and the
-        // held release.
+        // While a new release waits for its rollout, tiers such as the database are planned from
+        // the running release (app.serving()), so their state must be computed from it too.
         const auto state = tier.state(app.serving(), observed);
         return (state.serving || state.backpressure) && !state.preparing;
     });

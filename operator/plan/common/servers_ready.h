@@ -5,8 +5,9 @@
 
 namespace plan {
 
-// Whether every tier with a binding serves and has everything that the spec declares. Backpressure
-// counts as serving, because a release may bring the workers that end it.
+// Whether every server of the application (database, queue, ...) works and is set up as the spec
+// asks. A server that refuses new work because of a backlog counts as working, because a release
+// may bring the workers that clear the backlog.
 bool serversAreReady(const api::ScalableApp& app, const Observed& observed);
 
 }  // namespace plan

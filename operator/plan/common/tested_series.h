@@ -1,5 +1,4 @@
-// The HAProxy and nginx release series that the proxies are tested with, and the warning for
-// others.
+// The HAProxy and nginx release series (such as "3.2") that are tested, and a warning for others.
 #pragma once
 
 #include <array>
@@ -18,8 +17,8 @@ namespace plan {
 inline constexpr std::array<std::string_view, 4> kHaproxySeries{"2.6", "3.0", "3.2", "3.4"};
 inline constexpr std::array<std::string_view, 3> kNginxSeries{"1.22", "1.26", "1.30"};
 
-// Returns the version that a proxy has reported. Without a report, it returns the version in the
-// image tag if the image is one of `program`.
+// Returns `reported`, the version that the running proxy gave. If there is none, returns the
+// version in the pod's image tag, provided that the image is named after `program`.
 Version proxyVersion(const base::Json& pod, std::string_view program, std::string_view reported);
 
 // Returns a warning for an untested series, and nothing for a tested or unknown one.

@@ -8,13 +8,14 @@
 
 namespace plan {
 
-// Returns how long a web pod may take to respond, and how long a request may wait for a free pod.
+// Returns the time limit for a web pod's response. It also limits a request's wait for a free pod.
 int64_t podSeconds(const api::Resilience& resilience);
 
-// Returns the time within which the load balancer responds, if only with an error.
+// Returns the longest time until the load balancer sends a response, which may be an error.
 int64_t answerSeconds(const api::Resilience& resilience);
 
-// Returns how long an edge waits for an origin. This is at least the load balancer's own timeout.
+// Returns how long an edge waits for a response. With a load balancer, it is at least
+// answerSeconds().
 int64_t originSeconds(const api::ScalableApp& app);
 
 // Returns how long a terminating proxy may take to finish its open requests. `longest` is the

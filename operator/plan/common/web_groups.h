@@ -1,10 +1,11 @@
 // The web tier's Deployments (a single one, or one for each named zone), and the handover from one
 // set of Deployments to another without a loss of capacity.
 //
-// A Deployment is leaving when the spec no longer needs it, because its zone was drained or
-// removed, or zones were introduced or dropped. It keeps serving unchanged until the other
-// Deployments have the full capacity. A lost zone (lost_zones.h) keeps its share, and the other
-// zones get that share in addition. A Handover points into the observed children.
+// A Deployment is "leaving" when the spec no longer needs it, for example because its zone was
+// drained or removed. It keeps serving unchanged until the others have the full capacity.
+//
+// A zone is "lost" when none of its pods is ready (lost_zones.h). It keeps its replica count, and
+// the other zones add that many pods. A Handover points into `observed`, and must not outlive it.
 #pragma once
 
 #include <chrono>
@@ -26,8 +27,8 @@ struct WebGroup {
     std::string name;  // the name of the group's Deployment, autoscaler and disruption budget
     int64_t least = 0;
     int64_t most = 0;
-    // The replica count to set now, if the spec has a fixed count. No zone gives up a pod before
-    // the other zones serve.
+    // The replica count to set now, if the spec has a fixed count. A zone is not scaled down until
+    // all zones have enough serving pods.
     int64_t count = 0;
     int64_t present = 0;  // the replica count that the Deployment has now
     // Whether the Deployment exists with zero replicas. An autoscaler never scales up from zero.
@@ -36,18 +37,18 @@ struct WebGroup {
 };
 
 struct Handover {
-    // The groups that the spec asks for, in its order. While a Deployment is leaving, their `least`
-    // also covers its capacity.
+    // The web Deployments that the spec needs, in the order of its zones. While `leaving` is not
+    // empty, their minimum (`least`) is raised so that they can replace the leaving pods.
     std::vector<WebGroup> groups;
     std::vector<const base::Json*> leaving;  // the Deployments that are to be removed
-    // The number of pods that the groups must have serving before a leaving Deployment is removed.
-    // It is 0 if none is leaving.
+    // The number of pods that must serve in `groups` before a Deployment in `leaving` is removed.
+    // It is 0 if `leaving` is empty.
     int64_t total = 0;
     bool covered = true;
     // When to reconcile again, because the result may change with time alone.
     std::optional<std::chrono::milliseconds> requeueAfter = {};
 
-    std::set<std::string> lost() const;  // returns the names of the lost zones
+    std::set<std::string> lost() const;
 };
 
 inline constexpr const char* kHandoverAnnotation = "scalableapp.dev/handover-replicas";
@@ -55,7 +56,7 @@ inline constexpr const char* kHandoverAnnotation = "scalableapp.dev/handover-rep
 // Returns the name of a zone's web Deployment. Pass an empty zone for an application without zones.
 std::string webName(const api::ScalableApp& app, const std::string& zone);
 
-// Returns the groups that follow from the spec and the names of the lost zones alone.
+// Describes the web Deployments that the spec needs if the zones in `lost` are down.
 std::vector<WebGroup> webGroups(const api::ScalableApp& app,
                                 const std::set<std::string>& lost = {});
 
@@ -72,7 +73,6 @@ std::vector<int64_t> zoneWeights(const api::ScalableApp& app, const std::set<std
 // autoscaler keeps at least one pod.
 int64_t leastPods(const api::ScalableApp& app);
 
-// Returns the value of the child's zone label, or "" if it has none.
 std::string zoneOf(const base::Json& child);
 
 }  // namespace plan

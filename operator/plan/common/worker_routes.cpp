@@ -47,8 +47,8 @@ std::vector<WorkerRoute> routesInSpec(const api::ScalableApp& app) {
     return out;
 }
 
-// Whether a worker's Deployment is ready for its route. A worker with zero replicas counts as
-// ready, because it would otherwise hold back the other routes forever.
+// Whether the load balancers can start to send a worker its HTTP requests. They get no new route
+// until all workers with new routes are ready, so a worker with zero replicas counts as ready.
 bool canTakeRoute(const Json* deployment) {
     return deployment != nullptr && isOfHttpWorker(*deployment) &&
            hasOnlyCurrentPods(*deployment) &&

@@ -27,7 +27,6 @@ struct WorkerRoute {
 // Returns the name of the worker's Deployment and Service.
 std::string workerName(const api::ScalableApp& app, const std::string& worker);
 
-// Whether a child has the label of a worker with `http`.
 bool isOfHttpWorker(const base::Json& child);
 
 // Returns the routes that the load balancers should have now, most specific first.

@@ -1,4 +1,4 @@
-// Chooses among the causes of a tier's parts, such as its zones or its workers.
+// Chooses which problem a tier reports when several of its parts, such as zones, have one.
 #pragma once
 
 #include <optional>
@@ -8,8 +8,8 @@
 
 namespace plan {
 
-// Replaces `worst` if `other` is worse. A cause that needs help ranks first, and the normal start
-// of a pod last.
+// Replaces `worst` if `other` is worse. A problem that needs a user's help is the worst, and a pod
+// that is just starting is the mildest.
 inline void keepWorse(std::optional<Cause>& worst, const std::optional<Cause>& other) {
     const auto rank = [](const Cause& cause) {
         return std::pair(cause.needsHelp, !cause.starting);

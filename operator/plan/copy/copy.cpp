@@ -29,17 +29,17 @@ constexpr const char* kMaskFailed = "MaskFailed";
 constexpr const char* kExpired = "Expired";
 constexpr const char* kVolumesExist = "VolumesExist";
 
-// The progress of a copy while its gate is closed, which keeps the data from the application.
+// The progress of preparing the data for a copy of an application, before its pods may start.
 struct CopyProgress {
     CopyStep step = CopyStep::WaitingForServers;
     std::string job = {};  // the name of the Job that runs `copy.mask`
     const Json* present = nullptr;
-    bool awaitsPrimary = false;  // whether the database primary has work before or after the Job
-    std::string problem = {};  // why the primary rejects the masked data although the Job succeeded
+    bool awaitsPrimary = false;  // true while the primary prepares for the Job or checks its result
+    std::string problem = {};    // why the database rejects the result of a Job that succeeded
 };
 
-// Returns the name of the mask Job. It depends on the PVC's UID, so that a finished Job never
-// counts for data that it has not masked.
+// Returns the name of the Job that anonymizes the data (`copy.mask`). The name depends on the PVC's
+// UID, so that new data on a new PVC always gets a new Job.
 std::string maskJobName(const ScalableApp& app, const std::vector<const Json*>& claims) {
     constexpr size_t kDigits = 10;
     const auto* first = *std::ranges::min_element(
@@ -104,8 +104,8 @@ CopyProgress progressOfData(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
-// Returns the copy's progress. Missing network isolation stops every step, except a mask Job that
-// has begun.
+// Returns the step that a test copy of an application has reached. Until the copy's network is
+// isolated, that is WaitingForIsolation, unless its anonymizing Job is running or has failed.
 CopyProgress progressOf(const ScalableApp& app, const Observed& observed) {
     auto out = progressOfData(app, observed);
     if ((out.present == nullptr || out.step == CopyStep::Releasing) &&
@@ -116,8 +116,8 @@ CopyProgress progressOf(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
-// Returns the Job that runs `copy.mask`. The end of its log is not kept for the status, because it
-// may quote unmasked rows.
+// Returns the Job that anonymizes the data with `copy.mask`. Its log is not copied into the status,
+// because the log may quote the original rows.
 base::Result<Json> maskJob(const ScalableApp& app, const std::string& name) {
     auto pod = taskPod(app, {.tier = kCopyTier, .command = app.copy->mask, .direct = true});
     if (!pod) {
@@ -252,8 +252,8 @@ void reportCopyIsolation(const ScalableApp& app, const Observed& observed, CopyG
         out.warnings.push_back(
             {.reason = isolation.cause->reason, .message = isolation.cause->detail});
     }
-    // The plan is repeated on a timer, because other NetworkPolicies are not watched, and because
-    // the gate opens only in the plan after this status is written.
+    // Reconcile on a timer, as the operator does not watch NetworkPolicies that others created. If
+    // the isolation has just been proven, reconcile after 1 s, which starts the copy's tiers.
     const bool isAboutToOpen = gate == CopyGate::Unisolated && !isolation.holdsCopy;
     sooner(out.requeueAfter, std::chrono::seconds(isAboutToOpen            ? 1
                                                   : gate == CopyGate::Open ? 60

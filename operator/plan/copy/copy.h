@@ -1,5 +1,6 @@
-// The tier of `spec.copy`. It runs the mask, releases the data to the other tiers, and removes the
-// PVCs when the copy expires. common/copy_gate.h decides what the other tiers may do meanwhile.
+// The tier of `spec.copy`, for a copy of an application. It anonymizes the data (`copy.mask`), then
+// lets the other tiers start, and removes the PVCs when the copy expires. common/copy_gate.h
+// decides what the other tiers may do before the data is ready.
 #pragma once
 
 #include "plan/database/bundle.h"
@@ -9,8 +10,8 @@ namespace plan {
 
 Tier copyTier();
 
-// Returns the database setting that tells the primary when the mask may run
-// (operator/patroni/copies/mask.py).
+// Returns the database feature that tells the primary to prepare for the Job that anonymizes the
+// data (operator/patroni/copies/mask.py).
 DatabaseFeature maskFeature();
 
 }  // namespace plan

@@ -27,7 +27,7 @@ using api::ScalableApp;
 using base::Json;
 
 constexpr const char* kCheckLabel = "scalableapp.dev/isolation-check";
-constexpr int64_t kAllowedCheckPort = 8471;  // the check expects the next port to be blocked
+constexpr int64_t kAllowedCheckPort = 8471;  // the test expects port 8472 to be blocked
 
 std::string isolationTargetName(const ScalableApp& app) {
     return isolationName(app) + "-peer";
@@ -58,8 +58,8 @@ Json egressPolicy(const ScalableApp& app, const std::string& name, Json pods, Js
     return out;
 }
 
-// Returns the NetworkPolicy for the pods that run the application's code. Servers and proxies are
-// not restricted, because they need the API server and the backup store.
+// Returns the NetworkPolicy for the pods that run the application's code. Servers, such as the
+// database, and proxies stay unrestricted, because they need the API server and the backups.
 Json policyOfPrograms(const ScalableApp& app) {
     const Json own{{api::kAppLabel, app.name}};
     const Json programs{{"key", api::kTierLabel}, {"operator", "In"}, {"values", kIsolatedTiers}};
@@ -79,13 +79,14 @@ Json policyOfCheck(const ScalableApp& app) {
     const Json ingress{{"from", podsWith(pods)}};
     Json out =
         egressPolicy(app, isolationCheckName(app), {{"matchLabels", pods}}, Json::array({egress}));
-    // The check's pods need an ingress rule too, because the namespace may deny ingress by default.
+    // The test pods need an ingress rule too, because the namespace may deny ingress by default.
     out["spec"]["policyTypes"].push_back("Ingress");
     out["spec"]["ingress"] = Json::array({ingress});
     return out;
 }
 
-// Returns the probe's Job, or that of its target if `address` is empty.
+// Returns one of the two Jobs that test whether NetworkPolicies are enforced. If `address` is
+// empty, the Job listens ("target"). Otherwise it connects to the target at `address` ("probe").
 Json isolationJob(const ScalableApp& app, const Observed& observed, const std::string& address) {
     constexpr int64_t kNobody = 65534;
     constexpr const char* kSecondsForPlugins = "15";
@@ -119,8 +120,8 @@ Json isolationJob(const ScalableApp& app, const Observed& observed, const std::s
                {"securityContext",
                 {{"runAsNonRoot", true}, {"seccompProfile", {{"type", "RuntimeDefault"}}}}},
                {"containers", Json::array({std::move(container)})}}}};
-    // The pod gets the web pods' labels, for which a network plugin's own policies may make
-    // exceptions.
+    // The test pod gets the labels in `web.overrides`. A network plugin's own policy may exempt the
+    // web pods from isolation by such a label, and the test must then be exempt too.
     auto overrides = app.web.overrides;
     overrides.podTemplatePatch.clear();
     if (app.database && !app.database->overrides.imagePullSecrets.empty()) {
@@ -143,7 +144,7 @@ Isolation verdictOfCheck(const ScalableApp& app, const Observed& observed) {
         return Isolation::Checking;
     }
     for (const auto* pod : podsOfJob(*job, observed)) {
-        // The probe's termination message is one word.
+        // The test pod writes its result as one word into its termination message.
         const auto end = api::mainContainerStatus(*pod).exit;
         const auto verdict = api::parseWord<Isolation>(end ? end->message : "");
         if (isResult(verdict) || verdict == Isolation::Unknown) {
@@ -153,7 +154,7 @@ Isolation verdictOfCheck(const ScalableApp& app, const Observed& observed) {
     if (!isFinished(*job)) {
         return Isolation::Checking;
     }
-    // The pod of a finished Job may have been removed since.
+    // The finished Job's pod may have been deleted, so the result in the last status is used.
     const auto earlier = app.status.copy->isolation.value_or(Isolation::Unknown);
     return isResult(earlier) ? earlier : Isolation::Unknown;
 }
@@ -250,7 +251,7 @@ void addIsolation(const ScalableApp& app, const Observed& observed, TierIntents&
         out.objects.push_back(isolationJob(app, observed, ""));
         return;
     }
-    // A target Job that has ended is removed, and the next plan creates a new one.
+    // A finished Job is left out of `staying`, so it is deleted. The next reconcile recreates it.
     if (!isFinished(*target)) {
         out.staying.push_back(target);
     }

@@ -1,7 +1,7 @@
-// The network isolation of a copy: the application's code reaches only the copy's own pods and DNS.
+// The network isolation of a copy of an application: its code reaches only its own pods and DNS.
 //
-// A cluster accepts NetworkPolicies even if it does not enforce them. So a probe Job connects to
-// two ports of a target Job, of which its policy allows only one (isolation_check.py).
+// A cluster accepts NetworkPolicies even if it does not enforce them. To test the enforcement, one
+// Job connects to two ports of another Job, and a policy allows only one (isolation_check.py).
 #pragma once
 
 #include <optional>
@@ -16,8 +16,8 @@ inline constexpr const char* kIsolationOpened = "IsolationOpened";
 inline constexpr const char* kIsolationUnknown = "IsolationUnknown";
 
 struct CopyIsolation {
-    // The value of `status.copy.isolation`. It is empty for a copy from before isolation was the
-    // default.
+    // The value of `status.copy.isolation`. It is empty for a copy that was created before the
+    // operator isolated copies by default.
     std::optional<api::Isolation> verdict = {};
     bool holdsCopy = false;  // if true, no further pod with the application's code may start
     std::optional<Cause> cause = {};
@@ -25,7 +25,8 @@ struct CopyIsolation {
 
 CopyIsolation isolationOf(const api::ScalableApp& app, const Observed& observed);
 
-// Adds the NetworkPolicies and the check's Jobs, and removes unneeded Jobs from `out.staying`.
+// Adds the NetworkPolicies and the Jobs that test them. Jobs that are no longer needed are taken
+// out of `out.staying`, so that they are deleted.
 void addIsolation(const api::ScalableApp& app, const Observed& observed, TierIntents& out);
 
 }  // namespace plan

@@ -1,9 +1,10 @@
-"""The two pods that find out whether a cluster enforces egress rules. The probe's policy allows only the first of the target's ports.
+"""Tests whether a cluster enforces egress NetworkPolicies. Two pods run this script, with these arguments:
 
-    target ALLOWED DENIED
-    probe ALLOWED DENIED ADDRESS SECONDS FILE     writes the verdict to FILE. SECONDS: how late a network plugin may apply a policy
+    target ALLOWED DENIED                        listens on the ports ALLOWED and DENIED
+    probe ALLOWED DENIED ADDRESS SECONDS FILE    connects to both ports of the target at ADDRESS, and writes the verdict to FILE
 
-The probe always succeeds, because a failed Job would fire the cluster's alerts."""
+The probe's policy permits only the port ALLOWED. SECONDS is how long the network plugin may take to apply that policy. The probe exits with
+success for every verdict, because a failed Job would fire the cluster's alerts."""
 import contextlib
 import select
 import signal
@@ -11,7 +12,7 @@ import socket
 import sys
 import time
 
-GREETING = b"isolation-check"  # the proxy of a mesh accepts a connection that leads nowhere
+GREETING = b"isolation-check"  # the target sends this, because a service mesh's proxy accepts even a blocked connection
 
 
 def serve(ports: list[int]) -> None:
@@ -34,7 +35,8 @@ def answers(address: str, port: int) -> bool:
 
 
 def verdict(address: str, allowed: int, denied: int, seconds: float) -> str:
-    """A failed connection counts only between two that succeeded, so a target that is down is no evidence."""
+    """Returns "Enforced" (the denied port is blocked), "NotEnforced" or "Unknown". The denied port counts as blocked only if the allowed
+    port answers just before and after. Otherwise a target pod that is down would look like an enforced policy."""
     began, blocked = time.monotonic(), 0
     while time.monotonic() - began < 4 * seconds:
         if not answers(address, allowed):

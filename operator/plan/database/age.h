@@ -9,8 +9,8 @@ namespace plan {
 
 inline constexpr const char* kVacuumHeldBack = "VacuumHeldBack";
 
-// Adds the findings as warnings, so that a migration to a wider key can still run. The tier fails
-// only once PostgreSQL refuses new IDs.
+// Reports the problems of an aging database as warnings, because a failed tier would block the
+// migration that widens an ID column. The tier fails only once PostgreSQL refuses new IDs.
 void reportAge(const Cluster& db, const DatabaseCluster& cluster, TierState& out);
 
 StatusMetric ageMetric();

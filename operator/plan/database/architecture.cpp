@@ -19,16 +19,17 @@ constexpr const char* kArchitectureAnnotation = "scalableapp.dev/architecture";
 constexpr const char* kSelectedArchitecture =
     "/spec/template/spec/nodeSelector/kubernetes.io~1arch";
 
-// Whether the pod's node selector or affinity names a CPU architecture. A toleration of that key,
-// which some platforms need for their arm64 nodes, does not count.
+// Whether the pod's node selector or affinity names a CPU architecture. A toleration for an
+// architecture, which some platforms need for their arm64 nodes, does not count.
 bool choosesArchitecture(const Json& pod) {
     return std::ranges::any_of(std::array{"nodeSelector", "affinity"}, [&](const char* field) {
         return base::dumpJson(pod.at("spec").value(field, Json())).contains(kArchitectureLabel);
     });
 }
 
-// Returns the CPU architecture recorded in the data if the primary runs on it, and otherwise "". A
-// standby region has the other region's record, and may have no node of that architecture.
+// Returns the CPU architecture that wrote the database's data if the primary runs on it too, and
+// otherwise "". The two can differ in a standby region: its data comes from the other region, which
+// may use an architecture that no local node has.
 std::string architectureOfPrimary(const DatabaseCluster& cluster) {
     constexpr size_t kLongestArchitecture = 16;
     const auto* primary = cluster.primary();
@@ -59,7 +60,8 @@ bool answersNewRestartRequest(const Json& wanted, const Json& running) {
 
 }  // namespace
 
-// The annotation is patched, because a changed intent would make `Ready` False for a moment.
+// Records the data's CPU architecture in an annotation of the StatefulSet. It uses a separate
+// patch, because a change to the planned StatefulSet would briefly make the application not Ready.
 void recordArchitecture(const SetView& view, const DatabaseCluster& cluster, TierIntents& out) {
     const auto architecture = architectureOfPrimary(cluster);
     if (view.statefulSet != nullptr && !architecture.empty() &&

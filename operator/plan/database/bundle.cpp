@@ -54,7 +54,9 @@ Json containerOf(const ScalableApp& app, const BundlePod& pod) {
     return out;
 }
 
-// Returns the members' StatefulSet, or null if it is missing or about to get the newest bundle.
+// Returns the database's StatefulSet, whose Patroni image (the "bundle") stays in use. Returns null
+// if the pods get a new image: the StatefulSet is missing, or is both scaled to zero and too old
+// for this operator to manage.
 const Json* membersWithLastingBundle(const Cluster& db, const Observed& observed) {
     const auto* members = findChild(observed, "StatefulSet", db.name());
     const bool isReplaced = members != nullptr && isScaledToZero(*members) &&
@@ -113,7 +115,7 @@ std::vector<std::string> internalTlsNamesOf(const ScalableApp& app, const std::s
             hostOf(app, service) + "." + api::kDefaultClusterDomain};
 }
 
-// The names in the default cluster domain stay, because some clusters serve it beside their own.
+// The default cluster domain is included beside a custom one, because some clusters serve both.
 std::vector<std::string> tlsNamesOf(const ScalableApp& app, const std::string& service) {
     auto out = internalTlsNamesOf(app, service);
     if (app.platform.domain != api::kDefaultClusterDomain) {

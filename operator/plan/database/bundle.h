@@ -1,6 +1,6 @@
-// The parts of the database tier that other tiers need: its names, its members' tags, and pods that
-// run a program of the bundle. The bundle is the image with Patroni and the operator's own Python
-// programs (operator/patroni).
+// The parts of the database tier that other tiers need: its names, the state that its pods report
+// as Patroni tags, and pods that run a program of the bundle. The bundle is the image with Patroni
+// and the operator's own Python programs (operator/patroni).
 #pragma once
 
 #include <cstdint>
@@ -25,44 +25,47 @@ inline constexpr const char* kBundlePython = "/patroni/bin/python3";
 // Mounts the Secrets into the first container of the pod template.
 void mountSecrets(const std::vector<SecretMount>& mounts, base::Json& pod);
 
-// Makes the pod template change with `database.serviceAccount.annotations`, because a cloud's
-// identity webhook reads the ServiceAccount only when a pod is created.
+// Adds a hash of `database.serviceAccount.annotations` to the pod template, so that a change
+// restarts the pods. A cloud's identity webhook reads them only when a pod is created.
 void followServiceAccount(const api::ScalableApp& app, base::Json& pod);
 
-// Moves the mount "restore-ca", if there is one, into the init container. The init container signs
-// a certificate, which the pod's program deletes before it runs any SQL of the user.
+// Moves the mount "restore-ca", if any, from the main container to the init container. It has the
+// CA key of the application whose backups are restored, and SQL in the main container could read
+// it. The init container signs a client certificate with the key. The main container restores with
+// that certificate, and deletes it before it runs any of the user's SQL.
 void moveRestoreCaToInitContainer(base::Json& pod);
 
-// Returns the mounts of the application's CA, and of the user's certificate if there is one.
+// Returns the mounts of the database's CA, and of the user's TLS certificate if there is one.
 std::vector<SecretMount> certificateMounts(const api::ScalableApp& app);
 
-// Returns the mount of the Secret with the passwords that both regions share. It is optional,
-// because the region that created the database has these passwords as its own.
+// Returns the mount of the Secret with the passwords that both regions share. The mount is
+// optional, because the region that created the database already has these passwords.
 inline SecretMount regionsMount(const api::ScalableApp& app) {
     return {.name = "regions", .secret = regionsSecretName(app), .optional = true};
 }
 
 // Returns the DNS names by which clients may address this Service, for its certificate.
 std::vector<std::string> tlsNamesOf(const api::ScalableApp& app, const std::string& service);
-// Returns the certificate's DNS names for a Service that only the operator's programs use. The
-// custom cluster domain is left out, because they do not need it and a new name would restart the
-// pod.
+// Returns the certificate's DNS names for a Service that only the operator's own programs use. A
+// custom cluster domain is left out, because those programs do not need it and an added name would
+// restart the pod.
 std::vector<std::string> internalTlsNamesOf(const api::ScalableApp& app,
                                             const std::string& service);
 
-// Returns the bundle image that the members run. Other pods use the same image, because both ends
-// of pgBackRest must have the same version.
+// Returns the image with Patroni and the operator's Python programs that the database pods run.
+// Backup pods use the same image, because both ends of pgBackRest must have the same version.
 std::string bundleImage(const Cluster& db, const Observed& observed);
 // Returns the operator release that bundleImage() belongs to.
 std::string bundleRelease(const Cluster& db, const Observed& observed);
 
-// Returns the BundlePod::settings in the workload's pod template, or an empty object if it has
-// none.
+// Returns the settings that bundlePod() has stored in an annotation of the workload's pod template,
+// or an empty object if there are none.
 base::Json bundleSettingsOf(const base::Json& workload);
 
-// Whether a member of any cluster has the tag `lostStatements`.
+// Whether any database pod reports that a client recently lost an unnamed prepared statement.
 bool anyMemberLostStatements(const api::ScalableApp& app, const Observed& observed);
-// Returns the entries of the tag `sessionState` of all members, sorted and without duplicates.
+// Returns the kinds of session state, such as "SET role", that clients left behind and the poolers
+// erased in the last hour. The list is sorted and has no duplicates.
 std::vector<std::string> erasedSessionState(const api::ScalableApp& app, const Observed& observed);
 
 // Returns the PostgreSQL image that can read the data. It differs from the spec's image until a
@@ -77,19 +80,19 @@ base::Json temporaryDataVolume(const Cluster& db, const Observed& observed);
 
 struct BundlePod {
     base::Json labels;
-    std::string image;         // the bundle's image
-    std::string container;     // the name of the main container
+    std::string image;  // the image with the operator's Python programs
+    std::string container;
     std::string module;        // the Python module to run
     base::Json settings = {};  // passed to the module as a file, unless null
     std::vector<std::string> arguments = {};
-    std::string postgresImage = {};  // the image to run in; empty: the bundle's image
+    std::string postgresImage = {};  // the image to run the module in; if empty, `image` is used
     base::Json resources;
     std::vector<SecretMount> secrets = {};
     base::Json containerFields = base::Json::object();
     base::Json podFields = base::Json::object();  // extra fields of the pod's spec
     std::vector<base::Json> sidecars = {};
     api::Overrides overrides = {};
-    SetView set = {};  // the set that the pod is a member of, if any
+    SetView set = {};  // the observed StatefulSet that the pod belongs to, if any
 };
 
 // Returns the pod template, or an error if the patch in `overrides` cannot be applied.
@@ -103,7 +106,7 @@ struct DatabaseLogin {
     std::string host;
     std::string readHost;
     std::string user = "app";
-    std::string purpose = "database";  // the purpose from which the password is derived
+    std::string purpose = "database";  // one of the inputs from which the password is derived
     std::string database = "app";
     std::string readDatabase = "app";
 };
@@ -113,10 +116,10 @@ SecretIntent loginSecret(const api::ScalableApp& app, const DatabaseLogin& login
 std::optional<PodRequest> passwordCommand(const Cluster& db, const Observed& observed,
                                           const std::string& role, const std::string& purpose);
 
-// Returns the tags that the primary reports, or nothing if no primary answers.
+// Returns the state that the primary reports in its Patroni tags, or nothing if no primary answers.
 std::optional<contract::Tags> primaryTags(const Cluster& db, const Observed& observed);
 
-// Whether the cluster's primary refused the last login check for lack of a connection slot.
+// Whether the primary had no free connection slot for the last test of the application's login.
 bool databaseSlotsAreFull(const api::ScalableApp& app, const Observed& observed,
                           int64_t cluster = 0);
 bool slotsOfAnyClusterAreFull(const api::ScalableApp& app, const Observed& observed);

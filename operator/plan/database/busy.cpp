@@ -19,15 +19,17 @@ std::vector<Work> awaitedBy(Work wanted) {
         case Upgrade:  // an upgrade stops the cluster, and pg_upgrade keeps no replication slot
             return {Import, Restore, Move, Split, Handover, Migration};
         case Split:
-        case Move:  // logical replication does not copy schema changes
+        case Move:  // a shard moves by logical replication, which misses schema changes
             return {Upgrade, Restore, Handover, Migration};
-        case Cutover:  // a cutover closes the source, which a migration and old pods still use
+        case Cutover:  // it closes the import's source database, which migrations and old pods use
             return {Upgrade, Migration, Release};
         case Handover:
             return {Upgrade, Import, Restore, Move, Migration};
-        case Migration:  // an import restarts its copy afterwards, and a split may depend on it
+        // A schema migration does not wait for an import, because the import then copies the data
+        // again. Nor does it wait for a split into shards, which may need the new schema.
+        case Migration:
             return {Upgrade, Cutover, Restore, Move, Handover};
-        case Release:  // only the release's migration waits
+        case Release:  // A release waits for nothing itself. Only its migration does.
         case Import:
         case Restore:  // an import or a restore creates the cluster, so no other work precedes it
             break;
@@ -50,9 +52,10 @@ std::string shardInMotion(const Cluster& db, const Observed& observed) {
     return mover->move ? lineOf(mover->move->name, kLongestShard) : "";
 }
 
-// Describes the unfinished shard moves that an upgrade has to wait for, or returns "". A cluster
-// that is about to be removed is not worth an upgrade, and pg_upgrade refuses a closed database,
-// such as the old copy of a shard.
+// Describes the unfinished shard moves that a major upgrade has to wait for, or returns "". The
+// upgrade skips PostgreSQL clusters that are being removed, so their shards must move out first.
+// The database that a moved shard left behind must be dropped too: it accepts no connections, which
+// makes pg_upgrade fail.
 std::string unfinishedMove(const Cluster& db, int64_t clusters, const Observed& observed) {
     for (const auto& one : db.app.status.sharding->shards) {
         if (one.cluster.value_or(0) >= clusters) {
@@ -129,7 +132,7 @@ bool moverMayWork(const api::ScalableApp& app, const Observed& observed) {
 
 std::optional<Busy> busyWith(const Cluster& db, const Observed& observed, Work wanted) {
     if (wanted == Work::Upgrade && upgradeIsUnderWay(db.app)) {
-        // an upgrade that has begun continues, because other work waits for it
+        // An upgrade that has begun never waits, because all other work waits for the upgrade.
         return std::nullopt;
     }
     for (const Work work : awaitedBy(wanted)) {

@@ -1,8 +1,8 @@
 // Decides which long-running kinds of work on a database cluster may not overlap.
 //
 // Work waits only for work that is under way, never for work that is only requested, so there is no
-// deadlock. The database pods start shard moves and region handovers themselves, and get this
-// decision in their settings.
+// deadlock. Shard moves and region handovers are started by the database pods, so the operator
+// tells the pods in their settings whether they have to wait.
 #pragma once
 
 #include <cstdint>
@@ -14,10 +14,11 @@
 
 namespace plan {
 
-// The kinds of work. A Split lasts from the first shard that leaves the database `app` to the last,
-// and each of its steps is also a Move. An Import lasts until its cutover has ended. Cutover
-// includes cancelling an import. A Release lasts while a migration or a canary holds it back, also
-// after a failure or a withdrawal.
+// The kinds of long-running work.
+// - Split: moves all shards out of the original database `app`. Each of its steps is also a Move.
+// - Import: copies an external database, and lasts until its Cutover has ended.
+// - Cutover: switches to the imported data, or cancels the import.
+// - Release: lasts while a migration or a canary, even a failed one, delays a rollout.
 enum class Work : uint8_t {
     Upgrade,
     Split,
@@ -35,11 +36,11 @@ struct Busy {
     std::string what;  // such as "the migration shop-migration-1a2b3c4d5e"
 };
 
-// Whether some shards have left the database `app` and others have not.
+// Whether some shards have moved out of the original database `app` while others are still in it.
 bool isSplitting(const api::ScalableApp& app);
 
-// Whether the shard mover is moving a shard or may start to. A move may have begun just before the
-// mover got its hold. A mover that reports a problem starts no move.
+// Whether the mover, the program that moves shards between clusters, is moving a shard or could
+// start to. A mover that is paused or reports a problem starts no move, but may still be in one.
 bool moverMayWork(const api::ScalableApp& app, const Observed& observed);
 
 // Returns the work that `wanted` has to wait for on this cluster, or nothing if it may begin.

@@ -19,7 +19,8 @@ namespace {
 // A standby needs some seconds to connect after its start and after a failover.
 constexpr std::chrono::seconds kTimeToConnect{20};
 
-// Returns when the standbys have had time to connect, or nothing unless DatabaseReady is False.
+// Returns the time by which the standbys should have connected, counted from when DatabaseReady
+// became False. Returns nothing unless that condition is False.
 std::optional<base::WallTime> endOfTimeToConnect(const api::ScalableApp& app) {
     const auto* ready = api::findCondition(app.status.conditions, kDatabaseCondition);
     base::WallTime since;
@@ -74,8 +75,8 @@ std::optional<Cause> stoppedWrites(const Cluster& db, const DatabaseCluster& clu
 
 std::optional<Cause> unknownTimeZone(const api::Database& database,
                                      const DatabaseCluster& cluster) {
-    // A rejected time zone counts only while the spec has it, because the member's tag lags behind
-    // a correction.
+    // A rejected time zone counts only while the spec still has it, because a database pod keeps
+    // reporting it for a moment after a correction.
     for (const auto& member : cluster.members) {
         api::NameValue rejected{"timezone", member.tags.unknownTimeZone};
         if (std::ranges::contains(database.parameters, rejected)) {

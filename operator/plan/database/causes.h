@@ -13,13 +13,14 @@
 
 namespace plan {
 
-// The only reason from brokenLogin() with which existing connections still work.
+// The reason for a login that fails for lack of connection slots. Unlike with the other reasons of
+// brokenLogin(), existing connections still work.
 inline constexpr const char* kTooManyConnections = "TooManyConnections";
 
 std::optional<Cause> fullDisk(const Cluster& db, const DatabaseCluster& cluster);
 
-// Returns a cause if the primary refuses writes. With `whenStalled: KeepWAL` it does so before
-// unarchived WAL fills a volume.
+// Returns a cause if the primary refuses writes. With `whenStalled: KeepWAL`, a primary refuses
+// them when WAL that cannot be archived has nearly filled a volume.
 std::optional<Cause> stoppedWrites(const Cluster& db, const DatabaseCluster& cluster);
 
 // Returns a cause if a member rejects the spec's time zone. The members keep their previous one.
@@ -44,8 +45,7 @@ std::optional<Cause> stalledReplay(const api::ScalableApp& app, const DatabaseCl
 std::optional<Cause> noSafeStandby(const api::ScalableApp& app, const DatabaseCluster& cluster,
                                    base::WallTime now);
 
-// Returns the delay after which noSafeStandby() may report a cause although nothing else has
-// changed.
+// Returns the time left until noSafeStandby() stops waiting for a failover and may report a cause.
 std::optional<std::chrono::milliseconds> untilCausesChange(const api::ScalableApp& app,
                                                            base::WallTime now);
 

@@ -20,17 +20,19 @@ namespace plan {
 struct DatabaseStep {
     const base::Json* replaced = nullptr;  // the pod to delete, or null
     std::optional<PodRequest> command = {};
-    // The patches that remove finished requests for a switchover or a promotion.
+    // Patches that remove the request annotation of a switchover or promotion that has finished.
     std::vector<AnnotationPatch> answered = {};
-    bool allSynchronous = false;  // see Switchover::allSynchronous
+    // Whether to make all standbys synchronous, so that the standby chosen for a switchover may
+    // take over.
+    bool allSynchronous = false;
 };
 
 // Returns the replica count that the StatefulSet should have now. A scale-down removes one member
 // at a time, so that the primary never has to switch over to a member that is also leaving.
 int64_t membersNow(const MemberSet& set, const SetView& view, const DatabaseCluster& cluster);
 
-// Returns the next change to the members. `size` is the final number of members. A primary that a
-// scale-down would remove next switches over first.
+// Returns the next change to the members. `size` is the final number of members. If a scale-down
+// would remove the primary next, the change is a switchover.
 DatabaseStep nextStep(const Cluster& db, const SetView& view, const Observed& observed,
                       int64_t size);
 

@@ -13,8 +13,9 @@ Cluster clusterOf(const api::ScalableApp& app, int64_t number) {
     if (spec.sharding) {
         spec.replicas = spec.sharding->replicas.value_or(spec.replicas);
     }
-    spec.objects.roles.clear();  // the roles are logins to `app`, which is on cluster 0
-    if (spec.backup) {  // the user's rehearsal query needs tables in `app`, which is empty here
+    // The roles in the spec use the database `app`, which only cluster 0 has.
+    spec.objects.roles.clear();
+    if (spec.backup) {  // the user's query for restore tests needs tables that only cluster 0 has
         spec.backup->rehearsal.query = api::Rehearsal().query;
     }
     return out;

@@ -17,7 +17,7 @@ struct Cluster {
     int64_t number = 0;
     api::Database spec;  // `spec.database` as it applies to this cluster
 
-    // The cluster's parts of the last status.
+    // This cluster's parts of the application's stored status.
     const api::Part<api::DatabaseStatus>& status() const { return app.status.databaseOf(number); }
     const api::Part<api::BackupStatus>& backupStatus() const { return app.status.backupOf(number); }
 
@@ -40,8 +40,9 @@ Cluster clusterOf(const api::ScalableApp& app, int64_t number = 0);
 // Returns cluster 0 and every further cluster that has a StatefulSet, in order.
 std::vector<Cluster> existingClusters(const api::ScalableApp& app, const Observed& observed);
 
-// Returns the cluster's suffix in the names of its backup objects. It is the bare number, because
-// "-s3" already marks S3 backups and there is no room for a longer suffix.
+// Returns the suffix for the names of the cluster's backup objects, such as "3" for cluster 3. It
+// is not the cluster's ID "s3", because "-s3" in such a name means the S3 storage service. A longer
+// suffix would make the names too long.
 inline std::string numberInNames(const Cluster& db) {
     return db.number == 0 ? "" : std::to_string(db.number);
 }

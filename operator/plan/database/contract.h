@@ -1,6 +1,7 @@
-// The settings that the operator sends to the programs in the database's pods (the bundle), and the
-// tags that members report back. The other side is operator/patroni/contract.py, and the fixtures
-// in tests/contract keep the two sides in agreement.
+// The JSON that the operator exchanges with the bundle, which is Patroni and the operator's own
+// programs in the database's pods. The operator sends settings, and each member reports its state
+// in Patroni tags. operator/patroni/contract.py is the other side, and the fixtures in
+// tests/contract keep both in agreement.
 //
 // Each struct lists its JSON keys in `keys`. Running members keep their bundle across operator
 // upgrades, so add keys but never rename one. Keep their order too, because some of this JSON is
@@ -22,7 +23,7 @@ namespace plan::contract {
 // The protocol version. Raise it when one side has to know that the other supports something new.
 inline constexpr int64_t kProtocol = 1;
 
-// Fixed markers in the members' messages, which refusals.cpp reads.
+// Fixed texts by which refusals.cpp recognizes the termination messages of database pods.
 inline constexpr std::string_view kInitdbFailed = "initdb failed: ";
 inline constexpr std::string_view kRestoreFailed = "restore failed: ";
 inline constexpr std::string_view kNeedsGiB = " (needsGiB=";
@@ -30,7 +31,7 @@ inline constexpr std::string_view kMajorOfData = "the data is of PostgreSQL ";
 inline constexpr std::string_view kMajorOfBackup = "restore failed: the backup is of PostgreSQL ";
 inline constexpr std::string_view kMajorOfPeer = " runs PostgreSQL ";
 inline constexpr std::string_view kOtherArchitecture = "reads them differently";
-// The start of a GuardFinding's message about a deadlock (DEADLOCK in patroni/guard/locks.py).
+// The text that starts a migration guard's message about a deadlock (patroni/guard/locks.py).
 inline constexpr std::string_view kDeadlock = "it was in a deadlock";
 
 // These functions are instantiated only for the types that contract.cpp lists.
@@ -39,7 +40,7 @@ base::Json toJson(const Value& value);
 template <class Value>
 Value fromJson(const base::Json& json);
 
-// Settings, which the operator sends to the bundle.
+// The following structs are settings that the operator sends to the database's pods.
 
 struct Bucket {
     std::string endpoint = {};
@@ -47,7 +48,7 @@ struct Bucket {
     std::string region = {};
     std::string path = {};
     std::string secretName = {};
-    std::optional<std::string> account = {};  // the Azure storage account
+    std::optional<std::string> account = {};
 
     static void keys(auto& self, auto& key) {
         key("endpoint", self.endpoint);
@@ -76,7 +77,7 @@ struct Repository {
     std::string encryptionSecretName = {};
     Buckets buckets = {};
     std::optional<std::string> host = {};  // the backup pod's host, if there is no bucket
-    std::optional<std::string> id = {};    // changes whenever the destination changes
+    std::optional<std::string> id = {};    // an ID that changes with the backups' location
 
     static void keys(auto& self, auto& key) {
         key("encryptionSecretName", self.encryptionSecretName);
@@ -91,8 +92,11 @@ struct RestoreSource {
     std::optional<std::string> caSecretName = {};
     Buckets buckets = {};
     std::optional<std::string> encryptionSecretName = {};
-    std::optional<std::string> folder = {};  // the subfolder of a cluster other than 0
-    std::optional<std::string> ownUid = {};  // the bucket folder of this UID is never restored
+    // The backups' subfolder, such as "s1". It is unset for the application's first database
+    // cluster (cluster 0), whose backups are not in a subfolder.
+    std::optional<std::string> folder = {};
+    // The UID of the application to restore into. Its own backups are never used as the source.
+    std::optional<std::string> ownUid = {};
 
     static void keys(auto& self, auto& key) {
         key("host", self.host);
@@ -202,11 +206,11 @@ struct Hosts {
 
 struct Sharding {
     int64_t logicalShards = 0;
-    std::map<std::string, int64_t> target = {};  // the target cluster of each shard or database
+    std::map<std::string, int64_t> target = {};  // the wanted cluster number, by shard or database
     Tables tables = {};
     std::vector<std::string> extensions = {};
     bool paused = false;
-    std::string hold = {};  // work that blocks shard moves; empty: none
+    std::string hold = {};  // the work that shard moves wait for, such as a migration, or ""
     bool backups = false;
     int64_t connections = 0;
     std::vector<int64_t> ready = {};
@@ -215,11 +219,12 @@ struct Sharding {
     std::optional<std::string> id = {};
     std::optional<bool> createdSharded = {};
     std::optional<bool> twoRegions = {};
-    // The pool size in each pooler: for each shard or database on a cluster, and for the database
-    // `app`.
+    // The size of a pooler's connection pool for one database. `pools` is by cluster number, and
+    // applies to each shard and each of `database.databases`. `appPool` is for the database `app`.
     std::optional<std::map<int64_t, int64_t>> pools = {};
     std::optional<int64_t> appPool = {};
-    std::optional<bool> migrationIsDue = {};  // `tables` may name tables not yet migrated
+    // Whether a migration has yet to run, so that `tables` may not match the schema.
+    std::optional<bool> migrationIsDue = {};
 
     static void keys(auto& self, auto& key) {
         key("logicalShards", self.logicalShards);
@@ -242,10 +247,10 @@ struct Sharding {
     }
 };
 
-// Another cluster of the sharded database in this region.
+// Another Patroni cluster of the same sharded database, in this region.
 struct Sibling {
     std::string scope = {};  // the cluster's Patroni scope
-    std::string host = {};   // the host of its counterpart in the other region
+    std::string host = {};   // the host of that cluster's counterpart in the other region
     int64_t port = 0;
 
     static void keys(auto& self, auto& key) {
@@ -264,16 +269,19 @@ struct Regions {
     std::optional<std::string> peer = {};
     std::optional<std::string> host = {};
     std::optional<int64_t> port = {};
-    std::optional<bool> drained = {};  // the drain has ended, so a handover may begin
+    // Whether jobs and queues are drained, so that the other region may become the primary.
+    std::optional<bool> drained = {};
     std::optional<std::string> purge = {};
     std::optional<std::string> release = {};
     std::optional<bool> migrated = {};
     std::optional<int64_t> cluster = {};  // the cluster's number, only with sharding
     std::optional<std::map<int64_t, Sibling>> siblings = {};
     std::optional<std::string> releases = {};
-    // The term of the last takeover after which Redis was flushed. It is empty without Redis.
+    // The last term (a counter of changes of the primary region) in which this region became the
+    // primary and removed the stale keys from its Redis. It is empty without Redis.
     std::optional<int64_t> flushed = {};
-    // For a handover: the time up to which this region has started each job's runs.
+    // For each scheduled job, the Unix time up to which this region has started its runs. The next
+    // primary region continues the schedule from there.
     std::optional<std::map<std::string, int64_t>> jobs = {};
 
     static void keys(auto& self, auto& key) {
@@ -300,7 +308,7 @@ struct Regions {
 struct GuardedRun {
     std::string id = {};  // identifies one attempt to migrate
     int64_t maxBlockSeconds = 0;
-    bool accept = false;  // only report findings, and do not block the migration
+    bool accept = false;  // only report the migration guard's findings, and let the migration run
 
     static void keys(auto& self, auto& key) {
         key("id", self.id);
@@ -310,9 +318,9 @@ struct GuardedRun {
 };
 
 struct Guard {
-    std::string release = {};  // changes when another release has rolled out
+    std::string release = {};  // an ID of the release that the application's pods run
     std::optional<GuardedRun> run = {};
-    std::optional<bool> canary = {};  // canary pods may send statements too
+    std::optional<bool> canary = {};  // a canary release may be sending SQL statements too
 
     static void keys(auto& self, auto& key) {
         key("release", self.release);
@@ -321,7 +329,7 @@ struct Guard {
     }
 };
 
-// The key `scalableapp` of Patroni's dynamic configuration, which changes without a restart.
+// The settings that can change without a restart: the key `scalableapp` of Patroni's configuration.
 struct Member {
     std::optional<Repository> archive = {};
     std::optional<Import> import = {};
@@ -336,10 +344,12 @@ struct Member {
     std::optional<int64_t> cluster = {};
     std::optional<int64_t> protocol = {};
     std::optional<Guard> guard = {};
-    std::optional<bool> masking = {};  // a copy is loaded, but not masked yet
-    // Only members whose tag `instance` has this value may write to `archive`.
+    // Whether this is a copy of a database whose sensitive data is not masked yet.
+    std::optional<bool> masking = {};
+    // Only members that report this ID in their tag `instance` may write to `archive`. This keeps
+    // members that were restored from a snapshot out of the original's repository.
     std::optional<std::string> archiveInstance = {};
-    // Whether the subscriptions and pg_cron jobs that a restore has switched off stay off.
+    // Whether to keep subscriptions and pg_cron jobs disabled after a restore.
     std::optional<bool> holdJobs = {};
 
     static void keys(auto& self, auto& key) {
@@ -362,7 +372,7 @@ struct Member {
     }
 };
 
-// The key `scalableapp` of patroni.yml, which a member reads when it starts.
+// The settings that a member reads only when it starts: the key `scalableapp` of patroni.yml.
 struct Startup {
     std::vector<std::string> tlsNames = {};
     std::optional<bool> reindex = {};
@@ -442,7 +452,7 @@ struct UpgradeJob {
     std::string primary = {};
     std::string backup = {};
     int64_t volumeGiB = 0;
-    bool follows = false;  // copy the data from the other region instead of converting it
+    bool follows = false;  // in a standby region, which copies the primary region's upgraded data
 
     static void keys(auto& self, auto& key) {
         key("from", self.from);
@@ -455,15 +465,15 @@ struct UpgradeJob {
     }
 };
 
-// Tags, which the members report. They come from a pod, so bound each value before it enters the
-// status.
+// The following structs are Patroni tags, in which the members report their state. A pod could send
+// anything, so limit each value's size or range before it enters the status.
 
 // WAL of a former primary that its successor never received.
 struct DivergedWalTag {
     std::string path = {};
     int64_t bytes = 0;
     int64_t keptBytes = 0;
-    int64_t commits = -1;  // the commits in the kept part; negative: not counted
+    int64_t commits = -1;  // commits in the saved part (`keptBytes`); negative if not counted
 
     static void keys(auto& self, auto& key) {
         key("path", self.path);
@@ -508,7 +518,7 @@ struct ChecksumFailureTag {
 
 struct ObjectsTag {
     std::string id = {};
-    std::string reason = {};  // empty if all declared objects exist
+    std::string reason = {};  // empty if the spec's databases, roles and extensions all exist
     std::string subject = {};
     std::string message = {};
     std::vector<std::string> needPassword = {};  // the roles that lack a password
@@ -543,8 +553,8 @@ struct RestoredTag {
 struct ImportTag {
     std::string step = {};
     std::string slot = {};
-    std::string request = {};  // the last request that the agent has answered
-    std::string refusal = {};  // why the agent refused that request
+    std::string request = {};  // the last cutover or cancellation request that was handled
+    std::string refusal = {};  // why that request was refused, if it was
     std::string problem = {};
     std::string warning = {};
     bool sourceLost = false;
@@ -619,15 +629,16 @@ struct Finding {
 };
 
 struct ShardsTag {
-    std::string id = {};    // The ID of the settings that the mover acts on.
-    std::string held = {};  // The `hold` of those settings, reported once no shard is moving.
-    // The cluster of each shard. -1 means still in the database `app`, and less means nowhere.
+    std::string id = {};    // the `Sharding::id` of the settings that this report is based on
+    std::string held = {};  // the `Sharding::hold` in effect, reported once no shard is moving
+    // The cluster number of each shard. -1 means that the shard's rows are still in the unsharded
+    // database `app`, and -2 means that no cluster has the shard.
     std::vector<std::optional<int64_t>> shards = {};
     std::vector<int64_t> epochs = {};
     std::map<std::string, std::optional<int64_t>> databases = {};
     std::vector<int64_t> empty = {};  // the clusters without data
     int64_t typeChanges = 0;
-    // The number of shards and databases that every pooler can route to.
+    // How many shards and databases of `database.databases` every pooler can route to.
     std::optional<int64_t> routed = {};
     bool split = false;
     bool splitFirst = false;
@@ -637,7 +648,7 @@ struct ShardsTag {
     std::optional<LastMove> last = {};
     std::vector<KeptCopy> kept = {};
     std::vector<Finding> findings = {};
-    // The largest replication lag of `copiedTables` among the shards.
+    // The replication lag of the tables that are copied to every shard, in the slowest shard.
     std::optional<int64_t> sharedLagSeconds = {};
 
     static void keys(auto& self, auto& key) {
@@ -671,8 +682,8 @@ struct ShardLoadTag {
     }
 };
 
-// The state of a cluster's region. Most fields are optional, because a new leader lacks what only
-// the previous leader saw.
+// The state of a cluster's replication between two regions. Most fields are optional, because a new
+// leader cannot report values that only the previous leader had seen.
 struct RegionTag {
     std::optional<std::string> state = {};
     std::string reason = {};
@@ -689,12 +700,16 @@ struct RegionTag {
     bool inSync = false;
     bool noData = false;
     std::optional<std::string> peerReleases = {};
-    // The major version of the other region's data, once it has replaced this region's version
-    // there.
+    // The major version to which the primary region has upgraded. It is set only while this region
+    // still has the data from before that upgrade.
     std::optional<int64_t> peerMajor = {};
-    std::optional<int64_t> takeover = {};  // The term in which this region last became the primary.
-    std::optional<int64_t> flushed = {};   // repeats Regions::flushed
-    std::map<std::string, int64_t> jobs = {};  // Regions::jobs of the region that handed over
+    // The term in which this region last became the primary. Each change of the primary region
+    // starts a new term.
+    std::optional<int64_t> takeover = {};
+    std::optional<int64_t> flushed = {};  // the last term in which stale Redis keys were removed
+    // For each scheduled job, the Unix time up to which the previous primary region started its
+    // runs.
+    std::map<std::string, int64_t> jobs = {};
 
     static void keys(auto& self, auto& key) {
         key("state", self.state);
@@ -734,16 +749,17 @@ struct GuardFinding {
 };
 
 struct GuardTag {
-    std::string id = {};    // the ID of the GuardedRun that this tag is about
+    std::string id = {};    // the ID of the migration attempt that is reported on
     std::string step = {};  // "Starting", "Waiting", "NeedsPassword", "Ready" or "Disarmed"
     std::string waitsFor = {};
     int64_t statements = 0;
     int64_t unchecked = 0;
-    int64_t seconds = 0;  // the period in which the statements were seen
+    int64_t seconds = 0;  // how long the application's SQL statements were recorded for
     std::string unenforced = {};
     std::vector<GuardFinding> findings = {};
     bool loginUnused = false;
-    // Whether the first cause in `unenforced` is a change that was made without the guarded login.
+    // Whether a role other than the migration's changed the schema, which bypasses the migration
+    // guard. `unenforced` then lists this as its first reason.
     bool bypassed = false;
 
     static void keys(auto& self, auto& key) {
@@ -760,7 +776,7 @@ struct GuardTag {
     }
 };
 
-// The fault of a primary that clients cannot use.
+// A fault that makes the primary unusable for clients.
 struct FaultTag {
     std::string reason = {};  // "CommitsStalled", "ConnectionsHang" or "PrimaryIsolated"
     // Why the primary does not step down: "Asynchronous", "NoSafeStandby" or "RateLimit". It is
@@ -786,7 +802,7 @@ struct SteppedDownTag {
     }
 };
 
-// The validity period of the user's certificate, in seconds since the epoch.
+// The validity period of the TLS certificate that the user supplied, in seconds since the epoch.
 struct CertificateTag {
     int64_t notBefore = 0;
     int64_t notAfter = 0;
@@ -810,7 +826,7 @@ struct CollationTag {
 // The file system of a member's volume, which may be larger or smaller than its PVC.
 struct VolumeTag {
     int64_t sizeMiB = 0;
-    int64_t freeMiB = 0;  // accurate to 10 %; lower if inodes run out first
+    int64_t freeMiB = 0;  // up to 10 % out of date; lowered if inodes would run out first
 
     static void keys(auto& self, auto& key) {
         key("sizeMiB", self.sizeMiB);
@@ -821,11 +837,12 @@ struct VolumeTag {
 // The tags of one member in Patroni's response to GET /cluster.
 struct Tags {
     int64_t protocol = 0;
-    std::string bundle = {};  // the bundle's version
+    std::string bundle = {};  // the version of the operator's programs in the pod
     bool diskFull = false;
     std::string unknownTimeZone = {};
     std::optional<DivergedWalTag> divergedWal = {};
-    // The result of the primary's login check: "Checking", "Works", or the reason for the failure.
+    // The result of a test login with the application's Secret: "Checking", "Works", or the reason
+    // for the failure.
     std::string login = {};
     bool stalled = false;      // the standby does not receive the primary's newer WAL
     bool noData = false;       // the volume is empty, and there is no primary to clone
@@ -844,41 +861,42 @@ struct Tags {
     std::optional<ShardsTag> shards = {};
     ShardLoadTag shardLoad = {};
     std::optional<RegionTag> region = {};
-    std::optional<GuardTag> guard = {};  // empty if the bundle cannot guard a migration
-    // The state of a copy's masking: "Starting", "On", "Off" or "Failed". It is empty if the bundle
-    // does not support masking.
+    std::optional<GuardTag> guard = {};  // empty if the pod is too old to guard migrations
+    // The progress of masking sensitive data in a copied database: "Starting", "On", "Off" or
+    // "Failed". It is empty if the member's programs are too old to mask data.
     std::string masking = {};
     std::string maskProblem = {};  // the error if `masking` is "Failed"
     bool replayStalled = false;
-    // The standby's replay lag. It is 0 below a minute, and then rises in steps of a factor of
-    // four.
+    // The standby's replay lag, rounded down to 0, 60, 240, 960 and so on.
     int64_t replayLagSeconds = 0;
-    // The members that a standby cannot connect to, while the primary is one of them.
+    // The members that this standby cannot connect to. Empty unless the primary is among them.
     std::vector<std::string> unreachable = {};
     std::optional<FaultTag> fault = {};
     std::optional<SteppedDownTag> steppedDown = {};
     std::string slowStandby = {};
-    bool lostStatements = false;  // a client lost an unnamed statement in the last hour
-    // The kinds of session state that the poolers have erased in the last hour.
+    bool lostStatements = false;  // a pooler lost an unnamed prepared statement in the last hour
+    // The kinds of client session state, such as "LISTEN", that poolers discarded in the last hour.
     std::vector<std::string> sessionState = {};
 
-    std::vector<Finding> age = {};  // the primary's findings for age.h
+    std::vector<Finding> age = {};  // problems that grow over time, such as a blocked VACUUM
     std::string restoring = {};     // the progress of the member's restore
-    std::string preparing = {};     // "Checkpoint", "Replay" or "ReplayTooSlow"
+    // What delays a switchover or restart: "Checkpoint", "Replay" or "ReplayTooSlow".
+    std::string preparing = {};
 
-    // Both flags mean that a former primary still has WAL to archive. `unarchivedWal` also outlasts
-    // an outage of the repository.
+    // Both flags mean that a former primary still has WAL to archive. `completesArchive` is true
+    // only while the upload progresses, and `unarchivedWal` also while the backup repository is
+    // down.
     bool completesArchive = false;
     bool unarchivedWal = false;
     bool walFillsVolume = false;
-    std::optional<ChecksumFailureTag> checksumFailure = {};  // the latest failure
-    std::string instance = {};  // changes when the namespace is restored from a snapshot
+    std::optional<ChecksumFailureTag> checksumFailure = {};  // the last damaged page found
+    std::string instance = {};  // an ID that changes if the namespace is restored from a snapshot
     std::optional<CertificateTag> certificate = {};
-    std::optional<VolumeTag> volume = {};  // empty if the bundle is older than 0.8
+    std::optional<VolumeTag> volume = {};  // empty if the pod is from an operator before 0.8
 
     std::vector<std::string> held = {};  // subscriptions and pg_cron jobs that a restore disabled
     bool rotated = false;                // the application's password was rotated
-    std::string architecture = {};       // the member's CPU architecture; empty with bundle 0.8
+    std::string architecture = {};       // the CPU architecture; empty in pods from operator 0.8
 
     static void keys(auto& self, auto& key) {
         key("protocol", self.protocol);

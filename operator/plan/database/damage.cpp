@@ -30,8 +30,8 @@ Json pageChecksOf(const Cluster& db, const Observed& observed) {
     return Json::object();
 }
 
-// Returns the damaged pages that backups and members have found. A full backup reads every page, so
-// a sound one overrides the earlier checksum failures of its member.
+// Returns the damaged pages that backups and members have found. A member's checksum failure is
+// ignored if a later full backup, which reads every page, found no damage on that member.
 std::vector<Damage> damageIn(const DatabaseCluster& cluster, const Json& backups) {
     std::vector<Damage> out;
     if (const auto* backup = base::at(backups, "/damaged")) {

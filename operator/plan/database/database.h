@@ -11,11 +11,11 @@ namespace plan {
 
 Tier databaseTier();
 
-// Returns the intents of one cluster. The sharding tier calls it for clusters 1 and up.
+// Plans the objects of one PostgreSQL cluster. The sharding tier calls it for clusters 1 and up.
 TierIntents clusterIntents(const Cluster& db, const Observed& observed);
 
-// Returns the Services that keep Patroni's records of a cluster's data. They stay as long as the
-// cluster's PVCs do. The spec need not have `database`.
+// Returns the Services in whose annotations Patroni keeps a cluster's state. They must stay as long
+// as the cluster's PVCs do, so they are found even after `database` was removed from the spec.
 std::vector<const base::Json*> notesAboutData(const api::ScalableApp& app, int64_t cluster,
                                               const Observed& observed);
 

@@ -42,7 +42,8 @@ std::string purposeOf(const std::string& role) {
     return "database-role-" + role;
 }
 
-// Returns the primary's report on the declared objects, or null until it has seen the current spec.
+// Returns the primary's report on the extensions, databases and roles that the spec declares, or
+// null until the primary has seen the current spec.
 const contract::ObjectsTag* resultOf(const Cluster& db, const DatabaseCluster& cluster) {
     const auto* primary = cluster.primary();
     if (primary == nullptr) {
@@ -107,8 +108,9 @@ contract::Objects objectSettings(const Cluster& db) {
     return out;
 }
 
-// These logins are not mounted as files, because a library that reads /bindings would find several
-// databases and could not choose one.
+// Returns the bindings (connection details for the pods) of the spec's additional databases and
+// roles. They set environment variables and mount no files, because a client library that reads
+// /bindings could not choose among several databases.
 std::vector<Binding> declaredBindings(const ScalableApp& app) {
     std::vector<Binding> out;
     for (const auto& login : loginsOf(app.database->objects)) {
@@ -154,8 +156,7 @@ std::vector<PodRequest> passwordCommands(const Cluster& db, const Observed& obse
         return out;
     }
     const auto& lacking = result->needPassword;
-    // The loop is over the spec's logins, because a pod's answer must not choose which password it
-    // gets.
+    // `lacking` comes from the pod and is not trusted: only roles in the spec get a password.
     for (const auto& login : loginsOf(db.spec.objects)) {
         if (!std::ranges::contains(lacking, login.role)) {
             continue;

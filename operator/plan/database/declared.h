@@ -1,5 +1,5 @@
-// The extensions, additional databases and roles that the spec declares. The primary's agent
-// creates them (operator/patroni/declared_objects.py).
+// The extensions, additional databases and roles that the spec declares. A program in the primary's
+// pod creates them (operator/patroni/declared_objects.py).
 #pragma once
 
 #include <string>
@@ -21,7 +21,7 @@ std::vector<Binding> declaredBindings(const api::ScalableApp& app);
 // Returns the Secrets with the logins of the declared databases and roles.
 std::vector<SecretIntent> declaredSecrets(const Cluster& db, const Observed& observed);
 
-// Returns the commands that send the primary the passwords that it lacks.
+// Returns the commands that send the primary each role password that it does not have yet.
 std::vector<PodRequest> passwordCommands(const Cluster& db, const Observed& observed,
                                          const DatabaseCluster& cluster);
 

@@ -25,8 +25,8 @@ std::string systemOfImage(const std::string& image) {
     return "";
 }
 
-// Whether the data's sort order may depend on the image's libraries. C.UTF-8 sorts the same in
-// every C library from Debian 12 on.
+// Whether the data's sort order may depend on the image's libraries. C.UTF-8 sorts the same from
+// Debian 12 on, so it matters only if an image is older (`withOldLibrary`).
 bool maySortByLibrary(const DatabaseCluster& cluster, bool withOldLibrary) {
     const auto* primary = cluster.primary();
     if (primary == nullptr || !primary->tags.collation) {
@@ -63,8 +63,8 @@ std::string stepToPostgres(const Cluster& db, const Observed& observed,
     const int64_t tagged = majorOfImage(dataImage);
     const int64_t reported = reportedMajor(db, cluster);
     const int64_t data = reported > 0 ? reported : tagged;
-    // A tag is not always a PostgreSQL version: some repositories use other numbers, such as a
-    // date.
+    // The image's tag is read as a PostgreSQL version only where that is plausible, because some
+    // repositories use other numbers, such as a date.
     const auto program = imageTagOf(image).program;
     const bool tagsAreVersions =
         program == "postgres" || program != imageTagOf(dataImage).program || tagged == data;
@@ -76,8 +76,9 @@ std::string stepToPostgres(const Cluster& db, const Observed& observed,
         return "the data belongs to another user ID, so set `database.image` to an image like the "
                "present one";
     }
-    // A major upgrade rebuilds the affected indexes itself. Neither such an upgrade nor a rollout
-    // that has begun may be reverted just because no primary reports its collations at the moment.
+    // Skip the check of the sort order if `collationChange: Reindex` or a major upgrade rebuilds
+    // the indexes anyway. Also skip it once `image` is rolling out: the check fails whenever the
+    // primary briefly reports no collations, and that would revert the rollout.
     if (db.spec.reindexes || (major == db.spec.upgradeTo && major != tagged) ||
         image == templateImageOf(observed, db.tier())) {
         return "";
@@ -92,7 +93,8 @@ std::string stepToPostgres(const Cluster& db, const Observed& observed,
     return "";
 }
 
-// Returns the major version of the primary region while this region has never had data, or 0.
+// Returns the primary region's major PostgreSQL version if this region has no data yet, and a
+// member cannot clone that region's data because the versions differ. Otherwise returns 0.
 int64_t majorOfPrimaryRegion(const Cluster& db, const Observed& observed) {
     if (!db.app.geo || db.status()->timeline > 0) {
         return 0;
@@ -133,8 +135,8 @@ std::optional<KeptImage> keptPostgresImage(const Cluster& db, const Observed& ob
     const auto& spec = db.spec;
     const bool hasData = db.status()->timeline > 0 || db.status()->majorVersion > 0;
 
-    // The major version of a backup, of another region or of an unannotated PVC is known only after
-    // a member has tried to use that data.
+    // A database pod may find data (in a backup, another region or a PVC) of another major version.
+    // It then fails to start and reports that version. The operator cannot learn it any earlier.
     const auto view = observeSet(databaseSet(db), observed);
     int64_t needed = startRefusalsOf(view).major;
     needed = needed > 0 ? needed : majorOfPrimaryRegion(db, observed);
@@ -144,8 +146,8 @@ std::optional<KeptImage> keptPostgresImage(const Cluster& db, const Observed& ob
     if (needed > 0 && needed == majorOfImage(spec.image)) {
         return std::nullopt;
     }
-    // A first start that has begun on an earlier default image finishes on it, even if `upgradeTo`
-    // names a later version.
+    // A new database that was created with the default image of an earlier major version keeps that
+    // image until a member has been ready, even if `upgradeTo` names a later version.
     if (const auto present = templateImageOf(observed, db.tier());
         view.statefulSet != nullptr && !hasRun(db, view) && !hasNamedImage(*view.statefulSet) &&
         std::ranges::contains(spec.earlierImages, present) &&
@@ -157,9 +159,9 @@ std::optional<KeptImage> keptPostgresImage(const Cluster& db, const Observed& ob
         return imageToKeep(observed, db.tier(), *target, stepTo, hasData)
             .value_or(KeptImage{.image = *target, .step = ""});
     }
-    // The template's image counts as the data's image here even if no member has been ready,
-    // because a member may have written data. An unofficial image may have extensions that the data
-    // needs.
+    // If the data cannot use the spec's image, try the default image of the data's major version.
+    // That needs data from an official `postgres` image, because other images may add extensions.
+    // `hasData` is passed as true, because a pod may have written data without ever being ready.
     if (const auto kept = imageToKeep(observed, db.tier(), spec.image, stepTo, true)) {
         const auto* earlier = earlierDefaultOf(spec, majorOfImage(kept->image));
         if (earlier != nullptr && imageTagOf(kept->image).program == "postgres" &&

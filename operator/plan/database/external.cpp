@@ -15,8 +15,8 @@ TierIntents noIntents(const ScalableApp&, const Observed&) {
     return {};
 }
 
-// An external database always counts as serving, because the operator can neither read the Secret
-// nor run SQL. The application's pods report a missing Secret.
+// An external database always counts as serving, because the operator can neither read its login
+// Secret nor run SQL. A missing Secret shows up in the status of the application's pods.
 TierState externalState(const ScalableApp& app, const Observed&) {
     const auto& secret = app.externalDatabase->secretName;
     TierState out;

@@ -10,7 +10,7 @@ namespace plan {
 
 Tier externalDatabaseTier();
 
-// Returns the bindings of an external database. The source of an import is bound in the same way.
+// Returns the bindings that connect pods to an external database, or to the source of an import.
 std::vector<Binding> externalBindings(const api::ExternalDatabase& external);
 
 }  // namespace plan

@@ -1,6 +1,6 @@
 // The hooks through which backups, the pooler, sharding, regions and the migration guard configure
-// the database's members. These features depend on the database's code, and the database knows them
-// only through databaseFeatures().
+// the database's members (its PostgreSQL pods). These features depend on the database's code, which
+// knows them only through databaseFeatures().
 #pragma once
 
 #include <optional>
@@ -22,19 +22,19 @@ inline constexpr const char* kLogicalReceiverTimeout = "60s";
 struct SecretMount {
     std::string name;
     std::string secret;
-    // Whether the pod starts without the Secret. Its program then reports the missing Secret
-    // itself, with the field that names it.
+    // Whether the pod may start without the Secret. The program in the pod then reports that the
+    // Secret is missing, and which field of the spec names it.
     bool optional = false;
     std::string onlyKey = {};  // the only key to mount; empty: all keys
 };
 
 struct SettingsInput {
     const Cluster& db;
-    const Observed* observed;   // null for the first settings, which are part of the pod template
+    const Observed* observed;   // null when planning a new database's initial settings
     const base::Json& present;  // Patroni's dynamic configuration
-    contract::Member before;    // the bundle's part of `present`
+    contract::Member before;    // the operator's own settings within `present`
     bool hasTls;                // every member serves TLS
-    bool hasNewDefaults;        // the stored settings have the key `scalableapp_created`
+    bool hasNewDefaults;        // created with tuned parameters, which older databases lack
     bool createdSharded;
 };
 
@@ -49,9 +49,10 @@ struct DatabaseFeature {
     // Returns the backup from which the first member restores its data, or nothing to run initdb.
     std::optional<contract::Restore> (*restore)(const Cluster& db) = nullptr;
     std::vector<SecretMount> (*mounts)(const Cluster& db) = nullptr;
-    // May point the binding of a declared login somewhere other than cluster 0.
+    // May change `out`, the Secret and variables with which pods log in as `role`. `role` is an
+    // additional database or role from the spec. By default, pods connect to the first cluster.
     void (*rebind)(const api::ScalableApp& app, const std::string& role, Binding& out) = nullptr;
-    // Returns what backups have found when they checked the members' pages, or nothing if unknown.
+    // Returns the backups' report on damaged data pages in the members, or nothing if unknown.
     std::optional<base::Json> (*pageChecks)(const Cluster& db, const Observed& observed) = nullptr;
 };
 

@@ -10,12 +10,13 @@
 namespace plan {
 namespace {
 
-// The level at which automatic growth counts as overdue. `growAtPercent` refers to the requested
-// size, and its default can be up to 93 % of the smaller file system.
+// While a volume can still grow automatically, the warning appears only at this file system usage.
+// Growth starts by default at 85 % of the PVC's size (`growAtPercent`). That can be 93 % of the
+// file system, which is smaller than the PVC.
 constexpr int64_t kOverdueGrowthPercent = 95;
 
-// Returns a remedy for space that is used only temporarily, or "". It is suggested before a larger
-// size, because a PVC cannot shrink.
+// Returns advice on freeing temporarily used space, or "". The warning puts this advice before the
+// advice to enlarge the PVC, because a PVC can never shrink again.
 std::string firstRemedyForVolume(const contract::Tags& tags, const DatabaseCluster& cluster) {
     if ((tags.archive && tags.archive->stalledSince) || tags.unarchivedWal) {
         return "repair the backup repository, for which WAL waits there, or ";
@@ -31,8 +32,8 @@ std::string firstRemedyForVolume(const contract::Tags& tags, const DatabaseClust
     return "";
 }
 
-// Whether automatic growth has yet to reach `maxSizeGiB`. Just after the last step, the PVC has its
-// new capacity while the member still reports the old size.
+// Whether automatic growth has yet to reach `maxSizeGiB`. After the PVC's final resize, the pod
+// reports the old file system size for a while, and that also counts as still growing.
 bool volumeStillGrows(const api::Database& database, int64_t claimMiB, int64_t fileSystemMiB) {
     constexpr int64_t kLeastUsablePercent = 85;
     const int64_t mostMiB = database.maxSizeGiB.value_or(0) * 1024;
@@ -62,8 +63,8 @@ Fill fillOfMember(const Cluster& db, const DatabaseCluster& cluster, const std::
                                (db.spec.maxSizeGiB ? "maxSizeGiB" : "sizeGiB") + above;
     }
     if (tags.volume && fileSystemMiB > 0) {
-        // The free space is compared with at most the PVC's size, because the free fifth of a large
-        // shared disk can be more than the database has requested in total.
+        // Usage is measured against the PVC's size if the file system is larger. A large shared
+        // disk can be 80 % full and still have more free space than the database has requested.
         const int64_t room = std::min(fileSystemMiB, claimMiB);
         out.percent = percentUsed(room - std::max<int64_t>(tags.volume->freeMiB, 0), room);
     }

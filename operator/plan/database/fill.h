@@ -1,4 +1,4 @@
-// Warns that a member's volume is almost full, long before the cause `DiskFull` appears.
+// Warns that a member's volume is almost full, long before PostgreSQL stops for lack of space.
 #pragma once
 
 #include <vector>

@@ -16,8 +16,8 @@ constexpr int64_t kLeastBackupProcesses =
 
 }  // namespace
 
-// Each CPU gets two processes, because they also wait for the repository. The count comes from the
-// container's resources, because the pod cannot use all CPUs of its node.
+// Allows two processes per CPU, because each spends part of its time waiting for the backup
+// repository. The CPUs are those in the container's resources, not all CPUs of the node.
 int64_t backupProcesses(const base::Json& resources) {
     constexpr int64_t kMostProcesses = 16;
     constexpr int64_t kMiBPerProcess = 256;

@@ -7,19 +7,19 @@
 
 namespace plan {
 
-// Whether the cluster was created with the setting `asksAboutEarlierBackups`. Returns nothing if no
-// primary answers.
+// Whether the user must decide what happens to backups that an earlier database left in the bucket.
+// Databases created by older operator versions never ask. Returns nullopt if no primary answers.
 std::optional<bool> asksAboutEarlierBackups(const Cluster& db, const Observed& observed);
 
-// Keeps the pod of a Job that opens the data on that data's CPU architecture (architecture.h).
+// Restricts a Job's pod to nodes with the CPU architecture that the database's data was written on.
 void pinToData(const Cluster& db, const Observed& observed, base::Json& pod);
 
 // Returns how many processes pgBackRest may run in a container with these resources.
 int64_t backupProcesses(const base::Json& resources);
 int64_t backupProcessesOfMembers(const Cluster& db);
 
-// Sets the process count as a variable of the named container, unless the count is the default or a
-// patch has set the variable.
+// Passes pgBackRest's process count to the named container as an environment variable, unless the
+// count is the default or the variable is already set.
 void setBackupProcesses(int64_t count, const char* container, base::Json& pod);
 bool hasBackupProcesses(const base::Json& container);
 

@@ -17,8 +17,8 @@ constexpr double kStep = 1.5;
 
 }  // namespace
 
-// Usage is compared with the requested size, not with the file system's size, so that a slow resize
-// does not trigger a second one.
+// Returns `set` with a larger volume size if the primary's volume is nearly full. Usage is compared
+// with the requested size, not the actual one, so that a slow resize does not trigger a second one.
 MemberSet withRoomToGrow(const Cluster& db, MemberSet set, const SetView& view,
                          const DatabaseCluster& cluster) {
     const auto& database = db.spec;
@@ -37,9 +37,9 @@ MemberSet withRoomToGrow(const Cluster& db, MemberSet set, const SetView& view,
     return set;
 }
 
-// Volumes that no member runs on are ignored. A new member's PVC starts with the size of the
-// immutable claim template, and a removed member's PVC is never resized. WAL limits derived from
-// their size would drop WAL that other members need.
+// Returns the size of the smallest volume of a running member. The limits on retained WAL are
+// derived from it, and too low a limit would drop WAL that other members need. Other volumes may be
+// misleadingly small: a new PVC has the template's size, and a removed member's PVC never grows.
 int64_t smallestCapacityGiB(const Cluster& db, const DatabaseCluster& cluster,
                             const Observed& observed) {
     std::vector<int64_t> all;

@@ -1,4 +1,4 @@
-// Grows the members' PVCs automatically up to `storage.maxSizeGiB`, and reads their actual size.
+// Grows the database pods' PVCs automatically up to `storage.maxSizeGiB`, and reads their size.
 #pragma once
 
 #include "plan/database/cluster.h"

@@ -22,12 +22,12 @@ using api::ScalableApp;
 constexpr const char* kImportIdAnnotation = "scalableapp.dev/import-id";
 constexpr size_t kLongestRequest = 64;
 constexpr size_t kLongestImportMessage = 400;
-// The deadline of a cutover whose agent never answers. A working agent gives up much earlier, and
-// reopens the source.
+// The timeout for the cutover, which switches the application to the imported database. It matters
+// only if the import program in the primary's pod never responds. Normally that program times out
+// much earlier, and lets clients use the source database again.
 constexpr std::chrono::minutes kCutoverTimeout{30};
 
-// Returns the primary's import tag, or null if there is no primary or its agent has not read its
-// state yet.
+// Returns the primary's report on the import, or null if there is no primary or no report yet.
 const contract::ImportTag* tagOf(const DatabaseCluster& cluster) {
     const auto* primary = cluster.primary();
     return primary != nullptr && primary->tags.import ? &*primary->tags.import : nullptr;
@@ -123,8 +123,9 @@ void recoverImport(const ScalableApp& app, const Observed& observed, api::AppSta
     }
 }
 
-// The import's `id` is the UID of the first StatefulSet. The agent restarts a cancelled import only
-// with a new `id`, that is, after the database was removed from the spec and added again.
+// Returns the import's settings. Their `id` is the UID of the database's first StatefulSet. A
+// cancelled import starts again only if `id` changes. For that, the user must remove the database
+// from the spec and add it again.
 std::optional<contract::Import> importSettings(const Cluster& db, const Observed& observed) {
     const auto* members = findChild(observed, "StatefulSet", db.name());
     if (!db.spec.import || members == nullptr) {
@@ -170,8 +171,8 @@ std::optional<Progress> importOperation(const Cluster& db, const SetView& view,
         return std::nullopt;
     }
     const bool cutsOver = requested.kind == OperationKind::Cutover;
-    // The automatic restart for safety fixes waits for the end of an import, so the user has to
-    // restart outdated members before the cutover.
+    // Database pods from operator 0.8 can lose row-level security in a cutover. The operator does
+    // not restart pods during an import, so it refuses the cutover until the user has done so.
     if (cutsOver && view.statefulSet != nullptr && templatePredates(*view.statefulSet, "0.9")) {
         const auto refusal = "members of 0.8 can switch row-level security off: first run " +
                              restartAdvice(db.app, kDatabaseTier);
@@ -228,7 +229,7 @@ void reportImport(const Cluster& db, const DatabaseCluster& cluster, TierState& 
         !note.empty()) {
         out.warnings.push_back({.reason = "ImportNeedsAttention", .message = std::move(note)});
     }
-    // The pods get the new binding in the next reconcile, and Ready has to wait for that.
+    // The pods switch to this database only in the next reconcile, so the tier is not ready yet.
     if (done && usesImportSource(db.app)) {
         out.doing = out.doing.empty() ? "CuttingOver" : out.doing;
         out.preparing = true;

@@ -1,5 +1,5 @@
-// The import of a database that runs elsewhere. The primary's agent copies the source and
-// replicates its changes (operator/patroni/mover). The cutover is an Operation.
+// The import of a database that runs elsewhere. The primary's pod copies the source and replicates
+// its changes (operator/patroni/mover), until the cutover switches the application to the copy.
 #pragma once
 
 #include <optional>
@@ -14,8 +14,8 @@ namespace plan {
 
 inline constexpr const char* kImportCondition = "DatabaseImported";
 
-// The StatefulSet annotation with which the plugin requests an operation. Its value is the kind,
-// `Cutover` or `CancelImport`, a space and the current time.
+// The StatefulSet annotation with which the kubectl plugin requests a cutover or a cancellation.
+// Its value is "Cutover TIME" or "CancelImport TIME", where TIME is the time of the request.
 inline constexpr const char* kImportRequest = "scalableapp.dev/import-request";
 
 // Whether the operation is a cutover or a cancellation.
@@ -23,24 +23,25 @@ bool isOfImport(const Operation& operation);
 
 bool usesImportSource(const api::ScalableApp& app);
 
-// Recovers the import's step after a lost status. Pods that are bound to this database show that
-// the cutover is done.
+// Restores the import's progress after the status was lost. The import counts as done if the
+// application's pods already connect to this database.
 void recoverImport(const api::ScalableApp& app, const Observed& observed, api::AppStatus& out);
 
-// Returns the import's settings for the primary's agent, or nothing if there is no import.
+// Returns the import settings for the primary's pod, or nothing if there is no import.
 std::optional<contract::Import> importSettings(const Cluster& db, const Observed& observed);
 
-// Returns the progress of a cutover or a cancellation, or nothing unless one begins, runs or ends
-// now.
+// Starts or advances a cutover or a cancellation of the import, and returns its progress. Returns
+// nothing if neither is requested or running.
 std::optional<Progress> importOperation(const Cluster& db, const SetView& view,
                                         const DatabaseCluster& cluster, const Observed& observed);
 
-// Removes a request whose operation is over, so that it cannot act again.
+// Removes the annotation that requested a finished cutover or cancellation, so it cannot act again.
 void removeAnsweredRequest(const Cluster& db, const SetView& view, TierIntents& out);
 
 void reportImport(const Cluster& db, const DatabaseCluster& cluster, TierState& out);
 
-// Stores the import's id on the members' Service, where a restore of the namespace keeps it.
+// Stores the import's ID in an annotation of the database's Service. The ID is the StatefulSet's
+// first UID. It is stored because that UID changes when the namespace is restored from a backup.
 void recordImportId(const Cluster& db, const Observed& observed, TierIntents& out);
 
 }  // namespace plan

@@ -14,7 +14,7 @@ inline constexpr const char* kDatabaseTier = "database";
 inline constexpr const char* kDatabaseCondition = "DatabaseReady";
 inline constexpr const char* kReplicationCondition = "ReplicationHealthy";
 inline constexpr int64_t kPostgresPort = 5432;
-// poolers and the backup pod use it as their admin port
+// The port of Patroni's REST API. Poolers and the backup pod use it as their admin port.
 inline constexpr int64_t kPatroniPort = 8008;
 inline constexpr int64_t kPgBackRestPort = 8432;
 inline constexpr const char* kDataDirectory = "/data/pgdata";
@@ -23,36 +23,36 @@ inline constexpr const char* kSocketDirectory = "/var/run/postgresql";
 // The user with which the operator sends commands to Patroni's REST API.
 inline constexpr const char* kPatroniUser = "operator";
 
-// The annotation that promotes a standby's pod while there is no primary, although it may lack
-// commits.
+// The annotation with which a user promotes a standby pod while there is no primary, accepting that
+// the standby may lack commits.
 inline constexpr const char* kPromoteAnnotation = "scalableapp.dev/promote";
 inline constexpr const char* kAcceptDataLoss = "accept-data-loss";
 
 inline constexpr const char* kPostgresContainer = "postgres";
 inline constexpr const char* kInstallContainer = "patroni";  // the init container
 
-// The label of the members and of the objects in which Patroni stores its state. Those objects have
-// none of the operator's other labels, because Patroni updates them every second, and each update
-// would cause a reconcile.
+// The label of the database pods and of the objects in which Patroni stores its state. The state
+// objects have none of the operator's other labels, because Patroni updates them every second, and
+// each update would cause a reconcile.
 inline constexpr const char* kPatroniLabel = "scalableapp.dev/patroni";
 
 // The tier of clusters 1 and up of a sharded database, including their backups.
 inline constexpr const char* kShardingTier = "sharding";
 
-inline constexpr std::string_view kShardPrefix = "shard_";  // the prefix of a shard's name
+inline constexpr std::string_view kShardPrefix = "shard_";
 
 // Returns the ID of a cluster, such as "s2" for cluster 2. Cluster 0 has the ID "main".
 inline std::string clusterId(int64_t cluster) {
     return cluster == 0 ? "main" : "s" + std::to_string(cluster);
 }
 
-// Returns the tier of a cluster's members. Clusters 1 and up are in the sharding tier, because the
-// immutable selectors of cluster 0 match the whole database tier.
+// Returns the tier label of a cluster's pods. Clusters 1 and up cannot use kDatabaseTier, because
+// cluster 0's selectors, which are immutable, would then match their pods too.
 inline std::string memberTier(int64_t cluster) {
     return cluster == 0 ? kDatabaseTier : kShardingTier + ("/" + clusterId(cluster));
 }
 
-// Returns the name of the Secret with the passwords of PostgreSQL's own users in all clusters.
+// Returns the name of the Secret with the superuser, replication, rewind and Patroni passwords.
 inline std::string databaseSecretName(const api::ScalableApp& app) {
     return app.name + "-pg";
 }

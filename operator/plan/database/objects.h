@@ -15,8 +15,8 @@ std::vector<base::Json> databaseAccess(const Cluster& db);
 
 std::vector<base::Json> databaseServices(const Cluster& db, const Observed& observed);
 
-// Whether `child` is a Service that keeps Patroni's records of the data. Such a Service is deleted
-// only with the cluster's last volume.
+// Whether `child` is the "-config" or "-sync" Service, whose Endpoints hold Patroni's state, such
+// as which standby has every write. Such a Service is deleted only with the cluster's last volume.
 bool remembersData(const api::ScalableApp& app, int64_t cluster, const base::Json& child);
 
 // Returns the Secrets with PostgreSQL's own passwords and with the application's login.

@@ -19,7 +19,7 @@ DatabaseCluster databaseCluster(const Cluster& db, const Observed& observed);
 // Returns Patroni's current dynamic configuration as this member reports it, or nothing if unknown.
 std::optional<base::Json> presentSettings(const Observed& observed, const std::string& member);
 
-// Returns the number of members that have not answered their polls for longer than a moment.
+// Returns the number of members whose Patroni API has not answered for 10 s or more.
 size_t silentMembers(const Cluster& db, const Observed& observed);
 bool isSilentMember(const Observed& observed, const std::string& member);
 

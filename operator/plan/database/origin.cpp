@@ -19,8 +19,9 @@ using base::Json;
 constexpr size_t kLongestHeldList = 700;
 constexpr size_t kLongestLocale = 64;
 
-// Returns the cause of a failed restore. A member that lacks room only suggests `sizeGiB`, so its
-// advice is replaced if the PVCs grow automatically.
+// Returns the cause of a failed restore. If the disk is too small, the pod's own message advises
+// raising `sizeGiB`. If `maxSizeGiB` is set, that advice is replaced: either the PVCs will grow by
+// themselves, or the user must raise `maxSizeGiB`.
 Cause failedRestore(const Cluster& db, const StartRefusals& refusals) {
     const int64_t needed = refusals.neededGiB;
     const auto& most = db.spec.maxSizeGiB;
@@ -46,7 +47,9 @@ void reportFirstStart(const Cluster& db, const SetView& view, const DatabaseClus
         }
     }
     out.progress += step;
-    // A member that has refused the backup's version is about to get an image of that version.
+    // A restore fails if the backup is from another major version of PostgreSQL than the pods run.
+    // That failure is not reported if the operator is about to give the pods a matching default
+    // image.
     const auto refusals = startRefusalsOf(view);
     const bool getsOtherImage = hasDefaultImage(db.app, kDatabaseTier) && refusals.major > 0 &&
                                 refusals.major == majorOfImage(db.spec.image);
@@ -57,8 +60,8 @@ void reportFirstStart(const Cluster& db, const SetView& view, const DatabaseClus
         out.cause = Cause{.reason = "InitdbFailed", .detail = refusals.initdb, .needsHelp = true};
     } else if (db.spec.restore && out.doing == "WaitingForPrimary") {
         out.doing = "Restoring";
-        // A restore needs no deadline from the operator, because the member times out on a silent
-        // repository.
+        // A running restore is exempt from `progressDeadlineSeconds`, because the restoring pod has
+        // its own timeout for a backup repository that stops responding.
         out.hasOwnTimeout = out.hasOwnTimeout || !step.empty();
         const auto& time = db.spec.restore->targetTime;
         reportObserved(db.app,

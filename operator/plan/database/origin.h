@@ -11,10 +11,12 @@
 
 namespace plan {
 
-// Whether a restore is only being inspected: its application has no web pods, workers or jobs yet.
+// Whether the database is a restored copy that is not in use yet: its application has no web pods,
+// workers or jobs.
 bool awaitsSwap(const Cluster& db);
 
-// `settings` is Patroni's current dynamic configuration, if a primary has answered.
+// Reports how the database was created. `settings` is Patroni's current dynamic configuration, or
+// empty if no primary has responded.
 void reportOrigin(const Cluster& db, const SetView& view, const DatabaseCluster& cluster,
                   const std::optional<base::Json>& settings, base::WallTime now, TierState& out);
 

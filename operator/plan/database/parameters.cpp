@@ -16,7 +16,7 @@ using api::DatabaseParameter;
 
 struct Unit {
     double size = 1;          // the unit's size in bytes or milliseconds
-    std::string family = {};  // the units that convert to this one
+    std::string family = {};  // the units of this kind, as messages list them: "kB, MB, GB, TB"
 };
 
 const std::map<std::string, Unit>& units() {

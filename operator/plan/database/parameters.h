@@ -12,7 +12,7 @@
 namespace plan {
 
 // Returns how to correct an invalid value, or "" if the value is valid. Time zones are checked only
-// for their form, because only a member knows which ones exist.
+// for their form, because only the PostgreSQL server knows which ones exist.
 std::string parameterRemedy(const api::NameValue& parameter);
 
 Cause invalidParameter(const api::NameValue& parameter, const std::string& remedy);

@@ -1,8 +1,8 @@
-// The configuration of Patroni, which runs PostgreSQL in each member, and the parsing of its
-// answers.
+// Builds the configuration of Patroni, which runs PostgreSQL in each database pod, and parses the
+// responses of its REST API.
 //
-// The settings that all members share are read from patroni.yml only once, by the first primary.
-// The operator sends later changes to the primary.
+// Patroni reads the cluster-wide settings from patroni.yml only once, when the first primary
+// starts. The operator therefore sends later changes to the primary's API.
 #pragma once
 
 #include <cstdint>
@@ -16,14 +16,15 @@
 
 namespace plan {
 
-// Returns the durability in the spec, or the default that the number of standbys allows.
+// Returns the spec's durability, or a default that depends on the number of standbys. Without
+// standbys, the result is always Asynchronous.
 api::Durability durabilityOf(const api::Database& database);
 
-// Returns each member's patroni.yml, without passwords and without `bootstrap.dcs` (settings.h).
+// Returns a member's patroni.yml, without passwords and the shared settings (`bootstrap.dcs`).
 base::Json patroniFile(const Cluster& db);
 
-// Returns the shared settings that do not depend on when the database was created. settings.h adds
-// the rest.
+// Returns the settings that all members share. settings.h adds those that depend on when the
+// database was created.
 base::Json patroniSettings(const api::Database& database);
 
 // Whether these settings make a commit wait for Patroni's synchronous standby.
@@ -34,18 +35,17 @@ bool commitsWait(const base::Json& settings);
 base::Json settingsPatch(const base::Json& present, const base::Json& wanted);
 
 struct DatabaseMember {
-    std::string name;   // the name of the member's pod
+    std::string name;
     std::string role;   // "leader", "sync_standby", "replica"
     std::string state;  // "running", "streaming", "stopped", "starting", ...
     int64_t timeline = 0;
     int64_t lagBytes = -1;  // the replay lag; -1 if unknown
     bool restartPending = false;
-    // Whether the pending restart only lowers limits that must not be lower on a standby than on
-    // the primary.
+    // Whether the pending restart only lowers limits such as `max_connections`. A standby's limits
+    // must not be below the primary's, so standbys then restart after the primary.
     bool onlyLowersLimits = false;
     contract::Tags tags = {};
 
-    // Whether the member is a standby that streams WAL from the primary.
     bool streams() const { return role != "leader" && state == "streaming"; }
     // Whether the member is a standby that may take over. With synchronous commits, it has every
     // acknowledged write.
@@ -54,14 +54,14 @@ struct DatabaseMember {
 
 struct DatabaseCluster {
     std::vector<DatabaseMember> members;
-    // Whether the leader is itself a standby, of another region or without any upstream. The leader
-    // then still counts as the primary here, and every streaming standby may take over.
+    // Whether Patroni's leader is a read-only standby, as in a standby region. It still counts as
+    // this cluster's primary, and any streaming standby may replace it.
     bool follows = false;
 
     // Returns the leader, or null if there is none or it is not running.
     const DatabaseMember* primary() const;
     const DatabaseMember* find(const std::string& name) const;
-    // Whether a member is the leader, including one that is starting or stopping.
+    // Whether any member is the leader, even if it is starting or stopping.
     bool hasLeader() const;
     // Returns the standby that may take over, or null if there is none.
     const DatabaseMember* synchronous() const;

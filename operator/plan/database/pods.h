@@ -20,27 +20,26 @@ base::Result<base::Json> databasePod(const Cluster& db, const std::string& image
 // databasePod().
 void recordZones(const api::ScalableApp& app, const base::Json* present, base::Json& statefulSet);
 
-// Whether the cluster has a StatefulSet and a member has ever run. Until then the pod template is
-// not kept, because Patroni's image or the first settings may need correcting.
+// Whether the cluster has a StatefulSet and a member has ever run. Until then the operator updates
+// the pod template freely, because Patroni's image or the initial settings may need correcting.
 bool hasRun(const Cluster& db, const SetView& view);
 
 // Returns the PostgreSQL image of a member's pod or pod template.
 std::string serverImage(const base::Json& pod);
 
-// Returns the ID of the user "postgres" in the official images, which other images also run as.
-// That user owns the data, so the result for an image must never change.
+// Returns the UID to run `image` as: that of "postgres" in the official Alpine or Debian image.
+// That user owns the data files, so the result for an image must never change.
 int64_t postgresUser(const std::string& image);
 
-// Returns the values from the spec that shape the members' template (stateful/kept_template.h).
+// Returns the spec values that the members' pod template depends on. Changing one restarts them.
 base::Json memberInputs(const Cluster& db, const std::string& image, const base::Json* present);
 
-// Returns the init container that copies the bundle into the volume `patroni`.
+// Returns the init container that copies Patroni and the operator's programs into a shared volume.
 base::Json installContainer(const std::string& image, const base::Json& resources);
 
-// Returns the environment variable with the password of the agents' HTTP interfaces.
+// Returns the environment variable with the password for the admin API of the database's pods.
 base::Json agentPassword(const api::ScalableApp& app);
 
-// Returns the resources of a member's container, with the defaults filled in.
 base::Json memberResources(const api::Resources& given);
 
 // Whether the StatefulSet's members would restore a backup instead of running initdb.

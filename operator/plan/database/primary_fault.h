@@ -1,5 +1,6 @@
-// Reports a primary that holds the leader lock but that clients cannot use. The members detect this
-// and fail over by themselves. When they may not, the report includes a command for the user.
+// Reports a primary that holds Patroni's leader lock but that clients cannot use. A standby
+// normally takes over by itself. If that is not allowed, for example because it could lose commits,
+// the report suggests a command for the user to run.
 #pragma once
 
 #include <optional>
@@ -10,7 +11,6 @@
 
 namespace plan {
 
-// Returns the cause for a faulty primary, or nothing if the primary has no known fault.
 std::optional<Cause> primaryFault(const Cluster& db, const DatabaseCluster& cluster,
                                   const Observed& observed);
 

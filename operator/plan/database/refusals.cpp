@@ -11,7 +11,8 @@
 namespace plan {
 namespace {
 
-// Returns the termination message after `marker` of a member with the current template, or "".
+// Finds a termination message that starts with `marker` among the database pods with the current
+// template, and returns the rest of that message, or "".
 std::string messageAfter(const SetView& view, std::string_view marker) {
     constexpr size_t kLongestMessage = 700;
     const auto outdated = outdatedMembers(view);

@@ -1,5 +1,5 @@
-// Reads why members do not start. A termination message has no fields, and running members keep
-// their bundle across operator upgrades, so the facts follow fixed markers (contract.h).
+// Reads why PostgreSQL pods (members) fail to start from their termination messages. These are
+// plain text, even from older operator versions, so each fact is found by a prefix (contract.h).
 #pragma once
 
 #include <cstdint>
@@ -10,21 +10,22 @@
 
 namespace plan {
 
-// Except for `architecture`, only the members with the current template count.
+// Why members fail to start. Pods with an outdated template are ignored, except for `architecture`.
 struct StartRefusals {
     std::string initdb = {};      // why initdb failed
-    std::string restore = {};     // why the restore failed, with the member's advice
-    std::string lackOfRoom = {};  // `restore` without the advice, if `neededGiB` is set
-    int64_t neededGiB = 0;        // the volume size that a restore needs after it did not fit
-    // The major version of a PVC or backup that does not fit the image; 0 if any member is ready.
+    std::string restore = {};     // why the restore failed, followed by the remedy
+    std::string lackOfRoom = {};  // `restore` without the remedy; set only with `neededGiB`
+    int64_t neededGiB = 0;        // the volume size that a restore needs, if it ran out of room
+    // The major PostgreSQL version of a volume's or a backup's data, if a member's image cannot
+    // read that data. It is 0 otherwise, and whenever a member is ready.
     int64_t major = 0;
     bool architecture = false;  // a member refuses the CPU architecture of its node
 };
 
 StartRefusals startRefusalsOf(const SetView& view);
 
-// Returns the major version of the primary region if a member without data refuses to copy that
-// version, and otherwise 0.
+// Returns the primary region's major PostgreSQL version if this standby region has no data yet and
+// cannot copy it because the versions differ. Otherwise returns 0.
 int64_t refusedMajorOf(const contract::RegionTag& region);
 
 }  // namespace plan

@@ -11,14 +11,14 @@
 namespace plan {
 namespace {
 
-// How long a scale-down waits for a member to rejoin, so that a broken member can still be removed.
-// A member that is archiving ends the wait itself, after an hour without progress
-// (operator/patroni/backup/leftover.py).
+// How long a scale-down waits for the pod that it removes to rejoin as a standby. Without a limit,
+// a broken pod could never be removed. The wait for a pod that is archiving WAL needs no limit, as
+// that pod gives up after an hour without progress (operator/patroni/backup/leftover.py).
 constexpr std::chrono::minutes kLongestRejoin{5};
 
 struct ArchiveWait {
     std::string member;
-    // Set while it is unknown whether the member has unarchived WAL.
+    // When the wait ends. It is empty once the member is known to have unarchived WAL.
     std::optional<base::WallTime> deadline;
 
     bool holdsAt(base::WallTime now) const { return !deadline || now < *deadline; }
@@ -35,7 +35,8 @@ std::optional<ArchiveWait> archiveWaitOf(const Cluster& db, const SetView& view,
     if (member != nullptr && (member->tags.unarchivedWal || member->tags.completesArchive)) {
         return ArchiveWait{.member = name, .deadline = {}};
     }
-    // A former primary finds its unarchived WAL only when it starts as a standby.
+    // The pod may be a former primary with WAL that is not archived yet. It finds that out only
+    // when it starts as a standby, so wait for that start.
     const auto recorded = recordedOperation(db.app, name + "/scaledown");
     const bool mayRejoin = member == nullptr
                                ? recorded.has_value()

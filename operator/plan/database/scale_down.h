@@ -12,8 +12,8 @@ namespace plan {
 bool lastMemberAwaitsArchive(const Cluster& db, const SetView& view, const DatabaseCluster& cluster,
                              base::WallTime now);
 
-// Adds the wait to `status.operations`, whose start time is the basis of its timeout. `size` is the
-// final number of members.
+// Lists a delayed scale-down in `status.operations`. The time limit for the member to rejoin counts
+// from that entry's start time. `size` is the number of members after the scale-down.
 void reportScaleDown(const Cluster& db, const SetView& view, const DatabaseCluster& cluster,
                      int64_t size, base::WallTime now, TierState& out);
 

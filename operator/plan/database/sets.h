@@ -6,8 +6,8 @@
 
 namespace plan {
 
-// Whether the application's pods connect through the pooler. If the database already serves, they
-// change over only after a pooler pod has been ready.
+// Whether the application's pods connect through the pooler. With a new database they do so from
+// the start. If the pooler is added later, they switch to it once a pooler pod has been ready.
 inline bool poolerIsBound(const api::ScalableApp& app) {
     return app.database && app.database->pooler &&
            app.status.pooler->bound.value_or(app.status.database->timeline == 0);

@@ -22,10 +22,10 @@ namespace {
 using base::Json;
 
 constexpr const char* kBundleSettingsKey = "scalableapp";
-// The key that is written once, with a new database's first settings. A database without it keeps
-// the untuned defaults, because the tuned ones need a restart.
+// The key in Patroni's configuration that records how the database was created. An older database
+// lacks the key and keeps PostgreSQL's untuned defaults, because tuning would need a restart.
 constexpr const char* kCreated = "scalableapp_created";
-constexpr const char* kAsksAboutBackups = "asksAboutEarlierBackups";  // a key inside kCreated
+constexpr const char* kAsksAboutBackups = "asksAboutEarlierBackups";
 constexpr const char* kTlsRule = "hostssl all all all scram-sha-256";
 constexpr int64_t kLeastTunedMiB = 512;  // with less memory, PostgreSQL's own defaults fit
 
@@ -93,8 +93,9 @@ SettingsInput inputOf(const Cluster& db, const Observed* observed, const Json& p
                 base::boolAt(present, std::string("/") + kCreated + "/sharded").value_or(false)};
 }
 
-// Returns Patroni's whole dynamic configuration. `member` has the settings that depend on the
-// observed state.
+// Returns Patroni's whole dynamic configuration. `member` holds the settings for the operator's own
+// code in the database pods, and is stored under the key `scalableapp`. The caller sets its fields
+// that depend on observed state, and this function sets the rest.
 Json settingsOf(const SettingsInput& given, contract::Member member) {
     const auto& database = given.db.spec;
     DynamicSettings out{.patroni = patroniSettings(database), .member = std::move(member)};
@@ -102,7 +103,8 @@ Json settingsOf(const SettingsInput& given, contract::Member member) {
     if (database.tls && database.tls->required && given.hasTls) {
         out.patroni["postgresql"]["pg_hba"].back() = kTlsRule;
     }
-    // `wal_level` stays logical when `sharding` is removed, because lowering it needs a restart.
+    // New databases get `wal_level: logical`. An older one that got it for `sharding` keeps it when
+    // `sharding` is removed, because lowering it needs a restart.
     if (given.hasNewDefaults || parameterIn(given.present, "wal_level") == "logical") {
         parameters()["wal_level"] = "logical";
     }
@@ -122,8 +124,10 @@ Json settingsOf(const SettingsInput& given, contract::Member member) {
     if (database.maxSizeGiB) {
         out.member.reportDiskUsage = true;
     }
-    // The first settings hold jobs for every restore. They are part of the pod template, which must
-    // not change when the restored application is put into service early.
+    // A restored database keeps its subscriptions and pg_cron jobs disabled until it is in use,
+    // that is, until the application has web pods, workers or jobs. Its initial settings
+    // (`observed` is null) disable them even then, because a change to those settings would change
+    // the pod template.
     if (given.observed == nullptr ? database.restore.has_value() : awaitsSwap(given.db)) {
         out.member.holdJobs = true;
     }

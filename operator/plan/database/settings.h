@@ -1,8 +1,8 @@
-// Patroni's dynamic configuration, which all members share. This file adds the parts that depend on
-// when the database was created and on the progress of a change.
+// Builds Patroni's dynamic configuration, which all database pods share. It also depends on
+// observed state: for example, TLS is required only once all pods serve it.
 //
-// The key `scalableapp` holds contract::Member as JSON text, so that a patch replaces it as a
-// whole.
+// The settings for the operator's own code in those pods (contract::Member) are under the key
+// `scalableapp`. They are one JSON string, so that a patch replaces them as a whole.
 #pragma once
 
 #include <string>

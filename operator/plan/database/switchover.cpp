@@ -18,7 +18,7 @@ using base::Json;
 
 constexpr const char* kAny = "any";
 constexpr std::chrono::seconds kSwitchoverTimeout{120};
-// The operator's limit for the preparation. The member's own timeout is a little shorter.
+// How long the operator lets the primary prepare a switchover. The pod itself stops at 55 minutes.
 constexpr std::chrono::hours kPreparationTimeout{1};
 constexpr size_t kLongestPodName = 253;
 
@@ -65,7 +65,8 @@ Operation prepare(const Operation& operation, const DatabaseCluster& cluster) {
     return operation.at(OperationStep::Switching, takeoverMessage(operation));
 }
 
-// The deadline starts again with each wait, because the primary's preparation grows with the data.
+// Shows in the operation's message how the primary is preparing the switchover, such as by writing
+// a checkpoint. Each new step restarts the deadline, because the steps take longer with more data.
 Operation followPreparation(const Operation& operation, const DatabaseMember& primary,
                             base::WallTime now) {
     if (auto refusal = switchoverRefusalOf(primary); !refusal.empty()) {
@@ -126,8 +127,8 @@ void act(const Cluster& db, const Operation& operation, const DatabaseCluster& c
     const auto* candidate = cluster.find(operation.parameter("to"));
     const auto from = operation.parameter("from");
     Json body{{"leader", from}};
-    // The candidate is not named if it is the only synchronous standby. Naming it would cost time,
-    // because the other members would wait to see it lead.
+    // The request omits a candidate that is the only synchronous standby, as Patroni picks it
+    // anyway. Naming it is slower, because the other members then wait for it to become leader.
     if (candidate != nullptr &&
         (!candidate->isSynchronous() ||
          std::ranges::count_if(cluster.members, &DatabaseMember::isSynchronous) > 1)) {

@@ -1,8 +1,8 @@
-// A switchover that a user requests with an annotation on the primary's pod, as an Operation.
+// A switchover that a user requests with an annotation on the primary's pod.
 //
-// The steps are `Preparing` (only for a named standby that is not synchronous yet), `Switching`,
-// and then `Succeeded` or `Failed`. The operator removes the annotation at the end. Removing it
-// earlier cancels the switchover.
+// It is an Operation (stateful/operation.h) with the steps `Preparing` (only for a named standby
+// that is not synchronous yet), `Switching`, and then `Succeeded` or `Failed`. The operator removes
+// the annotation at the end. Removing it earlier cancels the switchover.
 #pragma once
 
 #include <optional>

@@ -28,7 +28,8 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-// The deadline of a major upgrade. It is long because the check copies and backs up all data.
+// The timeout of a major upgrade. It is long because all data is first upgraded in a temporary copy
+// and backed up.
 constexpr std::chrono::hours kTimeout{72};
 constexpr std::chrono::minutes kLongestSwitchStart{15};
 constexpr size_t kLongestCause = 600;
@@ -41,8 +42,8 @@ std::string firstMember(const Cluster& db) {
     return db.name() + "-0";
 }
 
-// Returns the image that the primary runs. The StatefulSet already has the new image if the user
-// applied that image before `upgradeTo`.
+// Returns the image that the primary runs. The StatefulSet's template can differ, because the user
+// may have changed `database.image` before setting `upgradeTo`.
 std::string runningImage(const SetView& view, const DatabaseCluster& cluster) {
     for (const auto* pod : outdatedMembers(view)) {
         if (cluster.primary() != nullptr &&
@@ -53,8 +54,8 @@ std::string runningImage(const SetView& view, const DatabaseCluster& cluster) {
     return serverImage(view.statefulSet->at("spec").at("template"));
 }
 
-// Reads the current and the kept major version. They come from the last status while no member
-// answers, as when the new version does not start.
+// Reads the major versions of the current data and of the old data kept after an upgrade. The last
+// status supplies them while no member answers, as when the new version does not start.
 void readVersions(const Cluster& db, const DatabaseCluster& cluster, Upgrade& out) {
     out.major = db.status()->majorVersion;
     out.keptMajor = db.status()->keptMajorVersion;
@@ -135,8 +136,8 @@ Operation afterCheck(const Cluster& db, const Operation& operation, const Databa
                                                              " is the primary and the only member");
 }
 
-// Whether the switch Job has waited too long without ever running. Only such a Job may be
-// abandoned, because any other may already have switched the data.
+// Whether the Job that upgrades the real data has waited too long without ever running. Only then
+// may it be abandoned, because a Job that has run may already have changed the data.
 bool switchNeverStarts(const Cluster& db, const Json& job, const Observed& observed) {
     base::WallTime created;
     if (!base::parseTime(base::viewAt(job, "/metadata/creationTimestamp"), created) ||
@@ -175,8 +176,8 @@ Operation afterSwitch(const Cluster& db, const Operation& operation, const Obser
                             "gave up after " + std::to_string(kLongestSwitchStart.count()) +
                                 " minutes of " + waitFor(operation, *job, observed).message);
     }
-    // The user may withdraw the upgrade while its Job cannot start. A Job that has run may have to
-    // finish.
+    // The user may cancel the upgrade only while its Job has never run. After that the data may
+    // have changed.
     const bool untouched =
         !isUnderWay(*job, observed) && base::intAt(*job, "/status/failed").value_or(0) == 0;
     return untouched && isWithdrawn(db, operation) ? withdrawn(operation)
@@ -302,16 +303,16 @@ void consider(const Cluster& db, int64_t to, const SetView& view, const Database
     const bool follows = !writesHere(db.app);  // a standby region takes no backups
     const bool prepared = out.awaited.empty() && cluster.primary() != nullptr &&
                           outdatedMembers(view).empty() && (follows || db.backupStatus()->last);
-    // A return to the previous version discards the current data, so it does not wait for a backup
-    // or for other work.
+    // A rollback to the previous major version (`to < out.major`) need not be `prepared`. It
+    // discards the current data, so it waits neither for a backup nor for other work.
     if (!out.refusal && !out.failure && !(recorded && recorded->running()) &&
         db.app.management == api::Management::Manage && (prepared || to < out.major)) {
         out.progress = advance(recorded, begin(db, to, out, follows, observed.now), observed.now);
     }
 }
 
-// Returns the cluster's part of the status, and creates that part if it is absent. A new entry of
-// `sharding.clusters` has no name, which shows that no plan has listed the cluster yet.
+// Returns the status of database cluster `number`, and adds it if it is absent. A new entry has no
+// name, which shows that the sharding tier has not filled it in yet.
 api::DatabaseStatus& editDatabase(api::AppStatus& status, int64_t number) {
     if (number == 0) {
         return status.database.edit();
@@ -387,8 +388,8 @@ void addUpgradeJobs(const Cluster& db, const Upgrade& upgrade, const SetView& vi
                                 ? recorded->isAt(OperationStep::Checking)
                                 : recorded->isAt(OperationStep::Upgrading) && view.pods.empty());
         if (const auto* job = findChild(observed, "Job", upgradeJobName(db.app, *recorded, kind))) {
-            // A finished check Job keeps a PVC with a copy of the data, so it stays only if it has
-            // failed.
+            // A finished Job is kept for its log. The Check Job, which tries the upgrade on a copy
+            // of the data, is kept only if it failed, because that copy occupies a PVC.
             const bool hasLog =
                 kind == UpgradeJob::Switch ? isFinished(*job) : endedAs(*job, "Failed") != nullptr;
             if (recorded->running() || hasLog) {
@@ -402,8 +403,8 @@ void addUpgradeJobs(const Cluster& db, const Upgrade& upgrade, const SetView& vi
     }
 }
 
-// Only a spec that names the new image confirms the upgrade. Reverting the whole change also
-// removes `upgradeTo`, and that must not delete the old version's data.
+// The user confirms an upgrade by removing `upgradeTo` and keeping the new image. A user who
+// reverts both fields confirms nothing, so the old version's data must then be kept.
 int64_t confirmedMajor(const Cluster& db, const DatabaseCluster& cluster,
                        const Observed& observed) {
     const auto* first = cluster.find(firstMember(db));
@@ -468,7 +469,9 @@ void reportUpgrade(const Cluster& db, const Upgrade& upgrade, TierState& out) {
     }
     out.doing = "Upgrading";
     out.preparing = true;
-    if (upgrade.mostMembers == 0) {  // check periodically, because a stuck Job causes no event
+    // The members are stopped for the upgrade Job. Check every minute, because a stuck Job causes
+    // no event.
+    if (upgrade.mostMembers == 0) {
         sooner(out.requeueAfter, std::chrono::milliseconds(std::chrono::minutes(1)));
     }
     if (const auto& failure = upgrade.failure) {

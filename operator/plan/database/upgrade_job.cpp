@@ -20,16 +20,17 @@ using base::Json;
 
 // The upgrade program's exit code for a failure that has left the database unchanged.
 constexpr int64_t kUnchanged = 3;
-// The backoff limit of the switch Job. Any failure other than kUnchanged may have interrupted the
-// switch, so the Job is retried until it finishes.
+// The backoff limit of the Job that upgrades the real data. Any failure other than kUnchanged may
+// have left the data half converted, so the Job is retried until it finishes.
 constexpr int64_t kUntilDone = 1'000'000;
 constexpr int64_t kKeepSeconds = 3600;
 constexpr int64_t kKeepCheckSeconds = 72 * kKeepSeconds;
 constexpr const char* kOldPrograms = "old-programs";
 constexpr size_t kLongestJobMessage = 600;
 constexpr size_t kHashDigits = 6;
-// The operation's parameter with the suffix of the Job that it was recovered from, so that the
-// Job's name stays the same.
+// The upgrade parameter that holds the suffix of the Job's name. The suffix is normally a hash that
+// includes the upgrade's start time. If the status is lost, so is that time, and the suffix is then
+// copied from the existing Job into this parameter.
 constexpr const char* kJobSuffix = "jobSuffix";
 
 Json commandOf(const std::string& module, const Json& argument) {
@@ -94,7 +95,7 @@ Json podOf(const Cluster& db, const Observed& observed, const Operation& operati
 std::string upgradeJobName(const ScalableApp& app, const Operation& operation, UpgradeJob job) {
     const auto startedAt = operation.startedAt.value_or(base::WallTime());
     auto identity = Json::array({base::formatTime(startedAt), operation.parameters});
-    if (operation.set != databaseName(app)) {  // clusters begin in the same second, so add the name
+    if (operation.set != databaseName(app)) {  // several clusters can start in the same second
         identity.push_back(operation.set);
     }
     const auto hash = operation.parameters.contains(kJobSuffix) ? operation.parameter(kJobSuffix)
@@ -115,7 +116,8 @@ base::Result<Json> upgradeJob(const Cluster& db, const Observed& observed,
                       {"onExitCodes", {{"operator", "In"}, {"values", Json::array({kUnchanged})}}}};
     Json out = childOf(db.app, "batch/v1", "Job", upgradeJobName(db.app, operation, job),
                        backupTierOf(db));
-    // With sharding, a finished check Job has to stay until the earlier clusters are upgraded.
+    // With sharding, the clusters are upgraded in turn. The finished Job of the trial run is kept
+    // longer, as proof that this cluster has passed the trial while it waits for its turn.
     const bool awaitsOthers = job == UpgradeJob::Check && db.spec.sharding;
     out["spec"] = {{"backoffLimit", job == UpgradeJob::Check ? 2 : kUntilDone},
                    {"ttlSecondsAfterFinished", awaitsOthers ? kKeepCheckSeconds : kKeepSeconds},
@@ -141,8 +143,9 @@ std::optional<FoundUpgradeJob> newestUpgradeJob(const Cluster& db, const Observe
         });
         const auto kind =
             name.ends_with("-upgrade-check-" + suffix) ? UpgradeJob::Check : UpgradeJob::Switch;
-        // Jobs restored from a backup all have the same age, so an upgrade's switch Job counts as
-        // later than its check Job.
+        // The Jobs are listed newest first, but that order is unreliable after a restore from a
+        // backup. So the real upgrade's Job (Switch) always wins over the Job of its trial run
+        // (Check).
         const bool isLater =
             !out || (kind == UpgradeJob::Switch && suffix == out->parameters.at(kJobSuffix));
         if (settings && old != inits.end() && isLater) {

@@ -1,5 +1,5 @@
-// The two Jobs of a major upgrade (operator/patroni/upgrade). Their pods are like members without
-// Patroni. They run the new image, with the old image's programs copied in.
+// The two Jobs of a major upgrade (operator/patroni/upgrade). Their pods are like database pods
+// without Patroni. They run the new image, with the old image's PostgreSQL binaries copied in.
 #pragma once
 
 #include <cstdint>
@@ -11,7 +11,7 @@
 
 namespace plan {
 
-// The operation has this parameter if the upgrade runs in a standby region.
+// The name of a parameter that the upgrade's Operation has only in a standby region.
 inline constexpr const char* kFollowsParameter = "follows";
 
 enum class UpgradeJob : std::uint8_t {

@@ -22,8 +22,8 @@ std::optional<Operation> upgradeAtStep(const api::ScalableApp& app, int64_t clus
                : std::nullopt;
 }
 
-// Whether the cluster has passed its check and waits for its turn. This is false once the cluster
-// is past the step Checking, because it then has its turn.
+// Whether the cluster has passed the trial run of a major upgrade, and still waits at the step
+// Checking for the other clusters.
 bool waitsAfterItsCheck(const Cluster& db, const Observed& observed) {
     const auto operation = upgradeAtStep(db.app, db.number, OperationStep::Checking);
     if (!operation) {
@@ -93,9 +93,9 @@ std::optional<int64_t> clusterWithoutWayBack(const api::ScalableApp& app, int64_
 std::string awaitedOfOtherClusters(const Cluster& db, int64_t to, bool back,
                                    const Observed& observed) {
     for (const auto& other : existingClusters(db.app, observed)) {
-        // A cluster counts as upgraded only once its primary runs, so that a version that does not
-        // start cannot take down the next cluster. A return to the old version has to work when
-        // nothing runs.
+        // Clusters are upgraded one after another. Each counts as done only once its primary runs,
+        // so a PostgreSQL version that fails to start takes down only one. A rollback (`back`) does
+        // not wait for the primary.
         const bool isDone =
             other.status()->majorVersion == to && (back || primaryTags(other, observed));
         // An upgrade drops the standbys, and only one cluster at a time may be without them.
@@ -124,8 +124,8 @@ std::string awaitedOfOtherRegion(const Cluster& db, int64_t to, const DatabaseCl
     if (cluster.follows || !writesHere(db.app)) {
         return region.peerMajor == to ? "" : "the upgrade in the primary region";
     }
-    // The regions must be in sync, because after its downtime a primary starts only if the other
-    // region confirms that it has not taken over.
+    // The regions must be in sync before the upgrade. Afterwards, the primary cannot start until
+    // the other region confirms that it did not take over during the downtime.
     return region.inSync ? "" : "the other region to be in sync";
 }
 

@@ -1,7 +1,7 @@
-// The order of the major upgrades of several clusters and of two regions. All clusters are checked
-// first. They then stop one at a time, cluster 0 first, because the shard mover runs there and its
-// pg_dump refuses a newer server. The order follows from the clusters' versions, operations and
-// Jobs, so it needs no record of its own.
+// Orders the major PostgreSQL upgrade of an application with several database clusters or two
+// regions. All clusters pass a trial run first. They are then upgraded one at a time. Cluster 0 is
+// first, because it runs the pg_dump that moves shards, and pg_dump refuses a newer server. No
+// state is stored: the clusters' versions, operations and Jobs show whose turn it is.
 #pragma once
 
 #include <cstdint>
@@ -16,12 +16,12 @@ namespace plan {
 // Whether a major upgrade is running on any cluster, or only some clusters are upgraded so far.
 bool upgradeIsUnderWay(const api::ScalableApp& app);
 
-// Whether no single image fits all clusters, because their major versions differ or a Job is
-// changing one.
+// Whether the database clusters need different images, because their major versions differ or one
+// of them is being upgraded right now.
 bool versionsDiffer(const api::ScalableApp& app);
 
-// Returns the first cluster that keeps the data of another major version, or nothing once the
-// upgrade is confirmed.
+// Returns the number of the first cluster that still keeps the data of another major version, as a
+// way back from an upgrade. Returns nullopt if none does.
 std::optional<int64_t> clusterWithKeptData(const api::ScalableApp& app);
 
 // Returns a cluster that cannot go back to `major`, because it runs a newer version and keeps no

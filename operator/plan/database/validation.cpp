@@ -10,7 +10,7 @@
 namespace plan {
 namespace {
 
-// Patroni and PostgreSQL's own processes take about 100 MiB beside the shared buffers.
+// The memory to reserve beside the shared buffers. Patroni and PostgreSQL use about 100 MiB.
 constexpr int64_t kProcessesMiB = 128;
 constexpr int64_t kDefaultBuffersMiB = 128;
 

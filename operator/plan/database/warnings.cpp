@@ -122,8 +122,8 @@ void warnOfAvoidedMembers(const DatabaseCluster& cluster, TierState& out) {
     }
 }
 
-// Warns of a certificate that is invalid or expires soon. The members keep serving it, because
-// clients that do not verify it can still connect.
+// Warns of a certificate that is invalid or expires soon. The members keep using such a
+// certificate, because clients that skip verification can still connect.
 void warnOfCertificateDates(const api::Database& database, const DatabaseCluster& cluster,
                             base::WallTime now, TierState& out) {
     constexpr std::chrono::days kNotice{14};

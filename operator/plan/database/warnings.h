@@ -1,4 +1,4 @@
-// Warnings about a working database with something that is unsafe or has no effect.
+// Warnings about a database that works, but has a setting or state that is unsafe or ineffective.
 #pragma once
 
 #include "plan/database/cluster.h"

@@ -33,8 +33,9 @@ VisitorCounts visitorCountsAt(const base::Json& object, const std::string& point
             .waiting = count("/waiting")};
 }
 
-// Returns the part of a report whose change causes a reconcile. Of the successful visitors, only
-// the first in a draw counts, because further ones change no decision.
+// Summarizes a load balancer's report on the canary test. Each change in the summary triggers a
+// reconcile. So the summary omits the exact number of visitors, which rises all the time: more
+// successful visitors change no decision about the canary.
 std::string shareDigest(const PodAnswer& answer) {
     const auto report = shareReportIn(answer).value_or(ShareReport{.test = -1});
     std::string out;

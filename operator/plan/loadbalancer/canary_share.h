@@ -1,5 +1,5 @@
-// The share of visitors that the canary tier announces to the load balancers, and the counts that
-// they report back.
+// Tells the load balancers what share of the visitors to send to the canary release, and reads the
+// counts that they report back.
 #pragma once
 
 #include <cstdint>
@@ -15,20 +15,19 @@ namespace plan {
 inline constexpr const char* kShareAnnotation = "scalableapp.dev/canary-share";
 
 struct CanaryShare {
-    int64_t test = 0;  // the test's id; a new id reassigns the visitors and resets the counts
+    int64_t test = 0;  // the canary test's id; a new one reassigns visitors and resets the counts
     int64_t percent = 0;
     int64_t slowMilliseconds = 0;
-    base::WallTime slowFrom = {};  // slow responses count from this time on
+    base::WallTime slowFrom = {};  // responses are counted as slow only from this time on
     base::WallTime expiry = {};    // the share drops to 0 at this time unless it is renewed
-    // the draw's id, or 0 for `test`; a new id reassigns visitors but keeps counts
+    // The ID of the current random assignment of visitors to releases, or 0 to use `test`. A new ID
+    // reassigns the visitors but keeps the test's counts.
     int64_t draw = 0;
 };
 
-// Returns the value of kShareAnnotation.
 std::string shareText(const CanaryShare& share);
 
-// Annotates the load balancer pods with the share. Without a share, all visitors get the old
-// release.
+// Annotates the load balancer pods with the share. If it is nullopt, no visitor gets the canary.
 void announceShare(const std::optional<CanaryShare>& share, const Observed& observed,
                    TierIntents& out);
 
@@ -45,11 +44,11 @@ struct ShareReport {
     int64_t servers = 0;  // canary pods that pass this balancer's health check
     VisitorCounts ofNew = {};
     VisitorCounts ofOld = {};
-    int64_t draw = 0;  // the id of the draw that `ofDraw` belongs to
+    int64_t draw = 0;  // the CanaryShare::draw that the counts in `ofDraw` belong to
     SideCounts ofDraw = {};
 };
 
-// Parses a report. Returns nothing unless the response is from a balancer with the canary's rules.
+// Parses a balancer's report. Returns nothing if that balancer is not configured for a canary.
 std::optional<ShareReport> shareReportIn(const PodAnswer& answer);
 
 // Returns whether a terminating load balancer still sends visitors to the canary. Such a balancer

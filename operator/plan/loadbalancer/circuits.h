@@ -8,7 +8,7 @@
 
 namespace plan {
 
-// How many balancers are in each state.
+// The number of load balancers whose circuit breaker is in each state.
 struct Circuits {
     size_t closed = 0;
     size_t halfOpen = 0;
@@ -20,7 +20,7 @@ struct Circuits {
     size_t known() const { return closed + halfOpen + open; }
 };
 
-// Returns the polls for the ready balancers, if the application has a circuit breaker.
+// Returns the requests for each ready balancer's circuit state; none without a circuit breaker.
 std::vector<PodRequest> circuitPolls(const api::ScalableApp& app, const Observed& observed);
 
 Circuits circuitsOf(const Observed& observed);

@@ -23,11 +23,11 @@ using namespace std::chrono_literals;
 
 constexpr int64_t kHighPercent = 5;
 constexpr int64_t kFewestErrors = 3;
-// How long errors must last to set the condition. The errors of a database failover stay in the
-// counting window for up to 35 s.
+// How long errors must last to set `HighErrorRate`. It exceeds the 35 s for which the errors of a
+// database failover can stay in the counts, so that a failover does not set the condition.
 constexpr auto kSustained = 40s;
-// How long errors are remembered without new responses. This bridges a pause between visitors, and
-// an operator restart, after which nothing is counted yet.
+// How long the last error rate is kept while there are no new responses. This bridges a pause
+// between visitors, and the time after an operator restart until responses are counted again.
 constexpr auto kKeptWithoutResponses = 60s;
 constexpr auto kWhileErrorsLast = 10s;
 constexpr auto kWhileRequestsHang = 5s;
@@ -47,7 +47,7 @@ int64_t webResponsesIn(const Counts& counts) {
            counterIn(counts, "bucketAnswered");
 }
 
-// Returns the words for the condition's message that name the kinds of failure in `counts`.
+// Describes the kinds of failure in `counts`, for the message of `HighErrorRate`.
 std::string failuresInWords(const Counts& counts) {
     const bool abandoned = counterIn(counts, "abandoned") > 0;
     const bool replaced = counterIn(counts, "static") > 0;
@@ -63,8 +63,8 @@ int64_t errorPercentOf(const Counts& counts) {
     return responses <= 0 ? 0 : std::min<int64_t>(100, 100 * webErrorsIn(counts) / responses);
 }
 
-// Returns the sum of the balancers' recent counts, without balancers that do not respond or that
-// send the maintenance page.
+// Returns the sum of the load balancers' recent response counts. It skips a balancer that did not
+// answer the operator's request for statistics, or that serves the maintenance page.
 Counts countedByBalancers(const Observed& observed) {
     const auto reports = proxyUsageByPod(observed, kBalancerTier);
     Counts out;
@@ -93,7 +93,7 @@ api::Part<ErrorRateStatus> errorsNow(const api::ScalableApp& app, const Observed
     if (before ? percent < kHighPercent : !hasHighErrorRate(lately)) {
         return {};
     }
-    // The record is refreshed only at intervals, or every poll would cause a status write.
+    // The stored error rate is refreshed only at intervals, or every poll would write the status.
     if (before && observed.now < before->seenAt + kWhileErrorsLast) {
         return before;
     }
@@ -101,8 +101,8 @@ api::Part<ErrorRateStatus> errorsNow(const api::ScalableApp& app, const Observed
         .percent = percent, .since = before ? before->since : observed.now, .seenAt = observed.now};
 }
 
-// Returns the error record for a hang, with a rate of 100 %. A quiet site that hangs has too few
-// errors to measure a rate.
+// Returns the error status during a hang, in which the web pods answer no requests. The rate is set
+// to 100 %, because a site with few visitors has too few errors to measure a rate.
 ErrorRateStatus errorsOfHang(const api::ScalableApp& app, const Hang& hang, base::WallTime now) {
     const auto& before = app.status.loadBalancer->errors;
     return {.percent = 100,
@@ -125,8 +125,8 @@ const api::ReleaseEntry* releaseBefore(const api::ScalableApp& app, base::WallTi
     return runs && last.returnsTo == 0 && isRecent ? &last : nullptr;
 }
 
-// Returns whether the fault began at most a minute before the errors. An older fault is a less
-// likely cause than a new release.
+// Whether the condition `fault` began no earlier than a minute before the errors began (`since`).
+// An older fault is a less likely cause of the errors than a new release.
 bool beganWithErrors(const api::Condition& fault, base::WallTime since) {
     base::WallTime began;
     return base::parseTime(fault.lastTransitionTime, began) && began + 1min >= since;
@@ -235,8 +235,8 @@ void reportErrors(const api::ScalableApp& app, const Observed& observed, TierSta
         errors = hangs ? errorsOfHang(app, *hang, observed.now) : errorsNow(app, observed);
     }
     if (hang) {
-        // A hang is checked on a timer: time alone can make it an outage, and a response at another
-        // balancer causes no reconcile.
+        // A hang is rechecked on a timer, because nothing else triggers a reconcile when it has
+        // lasted long enough to be an outage, or when a response at another balancer ends it.
         sooner(out.requeueAfter, kWhileRequestsHang);
     }
     if (errors) {

@@ -12,8 +12,8 @@ namespace plan {
 
 inline constexpr const char* kErrorRateCondition = "HighErrorRate";
 
-// Returns the counts of the usage reports, by pod. `bucketAnswered` and `bucketFailed` are the
-// bucket's part of `answered` and `failed`, which does not count for the condition.
+// Returns each balancer pod's response counts. `answered` and `failed` cover all requests.
+// `bucketAnswered` and `bucketFailed` cover those for the S3 bucket, which HighErrorRate ignores.
 std::map<std::string, Counts> responseCounts(const Observed& observed);
 
 std::vector<CountMetric> responseMetrics();

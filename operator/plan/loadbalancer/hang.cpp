@@ -14,16 +14,16 @@ namespace {
 using namespace std::chrono_literals;
 using Age = std::chrono::milliseconds;
 
-// How long a hang must last to be an outage. For an alert within three minutes, this leaves 60 s
-// for the Prometheus scrape and 30 s for the alert rule.
+// How long a hang must last to be an outage. The alert should fire within 180 s, which must also
+// cover up to 60 s until the next Prometheus scrape and 30 s for the alert rule.
 constexpr Age kHangIsOutageAfter = 75s;
 constexpr Age kLongestFailover = 40s;
-// The least time between requests that count as separate visits. The files of one page, or long
-// polls that follow the last response, arrive closer together.
+// Two hung requests count as separate visits if they arrive at least this far apart. One visit's
+// requests, such as a page's files or consecutive long polls, arrive closer together.
 constexpr Age kSeparateVisits = 15s;
 
-// The number of hung home page checks for an outage. They are 20 s apart, so three outlast a
-// failover.
+// A load balancer checks the home page every 20 s. This many checks must hang for an outage,
+// because a database failover (kLongestFailover) could explain fewer.
 constexpr int64_t kFewestHomeChecks = 3;
 constexpr Age kHomeCheckHungAfter = 10s;
 constexpr Age kHomeCheckKept = 60s;
@@ -74,7 +74,8 @@ std::optional<Hang> hangOfEndedRequests(const Usages& usages) {
             arrivals.push_back(hung->sinceFirstArrival);
             weight += hung->weight;
         } else {
-            // Only the last request is known to have arrived after another balancer's response.
+            // A hung request counts only if it arrived after the last response at any balancer.
+            // This balancer's first one came earlier, so only its last one is sure to count.
             weight += std::min(hung->weight, kWeightOfHungFailure);
         }
         lastEnd = std::min(lastEnd, hung->sinceLastEnd);
@@ -86,8 +87,8 @@ std::optional<Hang> hangOfEndedRequests(const Usages& usages) {
     const bool outlastsFailover =
         first - last > kLongestFailover ||
         (first - last >= kSeparateVisits && first - lastEnd >= kHangIsOutageAfter);
-    // One more failure is required if the home page works, because a visitor may just have
-    // cancelled an export and tried again.
+    // An outage takes two failed requests. It takes three if the home page still works, because two
+    // may then be one visitor who cancels a slow download and tries again.
     const int64_t failures = youngest(usages, &RequestOutcomes::sinceHomeServed) < first ? 3 : 2;
     return Hang{.lasted = first,
                 .isOutage = weight >= failures * kWeightOfHungFailure && outlastsFailover &&

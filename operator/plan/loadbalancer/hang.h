@@ -1,6 +1,6 @@
-// Detects that the application hangs: visitors get no response, and no web pod has responded to any
-// load balancer since. The detection needs no error rate, so it also works with a single visitor.
-// README.md lists the HAProxy variables behind it.
+// Detects that the application hangs: a request got no response, and no web pod has responded to
+// any load balancer since that request arrived. This needs no error rate, so it also works with a
+// single visitor. README.md lists the HAProxy variables that supply the data.
 #pragma once
 
 #include <chrono>
@@ -12,10 +12,11 @@ namespace plan {
 
 struct Hang {
     std::chrono::milliseconds lasted{};  // the time since the first hung request arrived
-    bool isOutage = false;  // false while a failover or one slow export could explain the hang
+    bool isOutage = false;  // false while a failover or one slow request could explain the hang
 };
 
-// Returns nothing if no request has hung since the last response, or the balancers predate 0.8.
+// Returns nothing if no request has hung since the last response, or the load balancers were
+// configured by an operator before 0.8.
 std::optional<Hang> hangOf(const Observed& observed);
 
 }  // namespace plan

@@ -21,11 +21,10 @@ struct LoadReport {
     bool operator==(const LoadReport&) const = default;
 };
 
-// Returns polls of the ready balancers for every second. A changed response causes no reconcile,
-// unless the caller replaces the polls' digest.
+// Returns requests that poll each ready balancer for its report once a second. A changed report
+// causes a reconcile only if the caller sets PodRequest::digest, which picks the part to compare.
 std::vector<PodRequest> loadPolls(const Observed& observed);
 
-// Parses a report. Returns nothing if the response is not one.
 std::optional<LoadReport> loadReportIn(const PodAnswer& answer);
 
 // Returns the request totals, or nothing if the response has none. `arrived` includes rejected

@@ -18,7 +18,7 @@ namespace {
 
 using api::ScalableApp;
 
-// Returns the fewest server slots for `most` pods and a rollout. slots.h decides the final number.
+// Returns the HAProxy server slots for `most` pods plus a rollout's surge. slots.h may add more.
 int64_t slotsFor(int64_t most) {
     int64_t slots = 8;
     while (slots < most + most / 4 + 1) {

@@ -36,7 +36,8 @@ struct OutlierFinding {
 
 struct OutlierReport {
     const Json* balancer = nullptr;
-    std::string reaches = {};  // "some", "none" or "unknown" web pods; empty without a report
+    // Whether the balancer reaches web pods: "some", "none" or "unknown". Empty without a report.
+    std::string reaches = {};
     bool idle = false;
     std::map<std::string, OutlierFinding> findings = {};  // keyed by the web pod's IP address
 };
@@ -65,8 +66,8 @@ OutlierReport parseOutlierReport(const PodAnswer& answer) {
     return out;
 }
 
-// Returns the part of a report whose change causes a reconcile. It leaves out whether the balancer
-// is idle, which changes with the traffic.
+// Summarizes a balancer's outlier report. A reconcile is triggered only when this summary changes,
+// so it leaves out whether the balancer is idle, which changes with the traffic.
 std::string outlierDigest(const PodAnswer& answer) {
     const auto report = parseOutlierReport(answer);
     std::string out = report.reaches == "none" ? "none" : "";
@@ -102,8 +103,8 @@ bool anyBalancerReaches(const std::vector<OutlierReport>& reports, const char* w
     return std::ranges::contains(reports, word, &OutlierReport::reaches);
 }
 
-// Returns the finding about a web pod, if any. It is confirmed only if every balancer with traffic
-// agrees, because the fault may lie in one balancer's network.
+// Returns the web pod as an outlier if any balancer reports it. The outlier is confirmed only if
+// every balancer with traffic agrees, because the fault may lie in one balancer's network.
 std::optional<Outlier> webOutlier(const Json& pod, const std::vector<OutlierReport>& reports) {
     const auto address = base::textAt(pod, "/status/podIP");
     const OutlierFinding* finding = nullptr;
@@ -167,7 +168,9 @@ std::vector<Json> recentReplacements(const api::ScalableApp& app, const Observed
     return out;
 }
 
-// Returns whether the pod may be deleted. A deletion that failed is repeated under the same record.
+// Returns whether the outlier pod may be deleted, and if so adds it to `recent`. The limit is a
+// third of the web pods, and one balancer, within kReplacementCountsFor. A pod that is already in
+// `recent` may always be deleted, so that a failed deletion is retried.
 bool recordReplacement(const Outlier& outlier, const Observed& observed, std::vector<Json>& recent,
                        TierIntents& out) {
     const auto countWith = [&](const char* field, const std::string& value) {
@@ -205,7 +208,7 @@ std::optional<api::Condition> troubledDependency(const api::ScalableApp& app,
             return *condition;
         }
     }
-    // A database with full connection slots stays ready, and fails only the pods without one.
+    // A database without free connections is still Ready, but pods that cannot connect fail.
     if (slotsOfAnyClusterAreFull(app, observed)) {
         api::Condition out;
         out.message = "database: TooManyConnections: every connection slot is taken";
@@ -219,7 +222,8 @@ bool holdsOutliers(const api::ScalableApp& app, const Observed& observed) {
         return base::viewAt(*child, "/kind") == "Deployment" &&
                countAt(child, "/status/updatedReplicas") < countAt(child, "/status/replicas");
     };
-    // Nothing reports the connection slots of an import's source.
+    // Outlier detection also pauses during a database import. Web pods may then fail because the
+    // source database has run out of connections, which the operator cannot see.
     const bool imports = app.database && app.database->import &&
                          app.status.database->import->step != api::ImportStep::Done;
     return app.loadBalancer.outlierDetection &&
@@ -255,7 +259,7 @@ void replaceOutliers(const api::ScalableApp& app, const Observed& observed, Json
 
 std::string outlierCausingErrors(const Observed& observed) {
     for (const auto& outlier : outliersOf(observed)) {
-        // A confirmed web pod causes no errors, because it gets no requests.
+        // A confirmed outlier among the web pods causes no errors, because it gets no requests.
         if (!outlier.confirmed || tierOf(*outlier.pod) != kWebTier) {
             return outlier.fault;
         }
@@ -272,8 +276,8 @@ void reportOutliers(const api::ScalableApp& app, const Observed& observed, TierS
                                        "; see why: kubectl -n " + app.namespace_ + " logs " +
                                        base::textAt(*outlier.pod, "/metadata/name")});
     }
-    // The plan is repeated on a timer, because no reconcile follows when a balancer becomes idle or
-    // has reached pods for long enough.
+    // An outlier can become confirmed when a balancer goes idle, or when its `reaches` changes from
+    // "unknown" to "some". Neither change triggers a reconcile (outlierDigest), so use a timer.
     const auto reports = outlierReports(observed);
     if (!warnings.empty() ||
         (anyBalancerReaches(reports, "none") && anyBalancerReaches(reports, "unknown"))) {

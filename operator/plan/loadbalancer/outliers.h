@@ -1,10 +1,12 @@
-// Reports and replaces pods that serve far worse than their peers: web pods that the balancers have
-// taken out (outliers.lua), and a balancer that reaches no web pod while another one does.
+// Reports and replaces outliers, of which there are two kinds:
+// - a web pod that serves so much worse than its peers that the balancers stopped using it;
+// - a load balancer that reaches no web pod, while another balancer does.
 //
-// A balancer responds to `GET /outliers` with groups of three words. Unknown groups are ignored.
+// A balancer (outliers.lua) responds to `GET /outliers` with groups of three words. Unknown groups
+// are ignored. The known groups are on the left, with `|` between alternatives:
 //
-//   reaches some busy             some, none or unknown; busy or idle
-//   out 10.0.0.7:8080 failing     out or suspect; failing or slow
+//   reaches some|none|unknown busy|idle   whether it reaches web pods, and whether it has traffic
+//   out|suspect IP:PORT failing|slow      a web pod that it has taken out or suspects, and why
 #pragma once
 
 #include <optional>
@@ -15,21 +17,22 @@
 
 namespace plan {
 
-// The line in the balancers' file of web pods that pauses outlier detection.
+// A line that pauses outlier detection if it is added to the load balancers' list of web pods.
 inline constexpr const char* kHoldOutliers = "hold\n";
 
-// Returns the condition that reports a fault in a tier that the web pods use, if there is one.
+// Returns the status condition that reports a fault in a tier that the web pods use, if any.
 std::optional<api::Condition> troubledDependency(const api::ScalableApp& app,
                                                  const Observed& observed);
 
-// Returns whether outlier detection pauses. Pods are expected to differ during a rollout, a canary,
-// or a fault in a tier that they use.
+// Returns whether outlier detection is paused. It is during a rollout, a canary, or a fault in a
+// tier that the web pods use, because the pods are then expected to behave differently.
 bool holdsOutliers(const api::ScalableApp& app, const Observed& observed);
 
 std::vector<PodRequest> outlierPolls(const api::ScalableApp& app, const Observed& observed);
 
-// Replaces confirmed outliers, and records that on the balancers' PodDisruptionBudget, so that the
-// limit on replacements survives an operator restart. A record on the Deployment would start a new
+// Deletes the pods that are confirmed as outliers. Only a few may be replaced in 10 minutes, so an
+// annotation records the replacements across operator restarts. The annotation is on `budget`, the
+// load balancers' PodDisruptionBudget, because annotating the Deployment would raise its
 // generation.
 void replaceOutliers(const api::ScalableApp& app, const Observed& observed, base::Json& budget,
                      TierIntents& out);

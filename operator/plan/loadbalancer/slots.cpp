@@ -8,8 +8,8 @@
 namespace plan {
 namespace {
 
-// The minimum slots of a new pool, enough for 100 pods and a rollout's extra pods. More would cost
-// CPU time, because the Lua scripts iterate over all slots.
+// The minimum number of server slots in a new HAProxy pool, enough for 100 pods and a rollout's
+// extra pods. More would cost CPU time, because the Lua scripts iterate over all slots.
 constexpr int64_t kLeastNewSlots = 128;
 
 void settleSlotsOf(const std::string& runningConfig, int64_t least, HaproxyPool& pool) {

@@ -8,8 +8,9 @@
 
 namespace plan {
 
-// Raises each pool's slots from the number that it needs to the number that it gets.
-// `runningConfig` is the configuration of the existing balancers, and is empty if there are none.
+// Sets each pool's number of server slots. On entry, `slots` is the number needed. If the running
+// balancers have at least that many, `slots` becomes their number. Otherwise it is raised to at
+// least 128 (64 for a canary). `runningConfig` is the running balancers' configuration, or "".
 void settleSlots(const std::string& runningConfig, HaproxyModel& model);
 
 }  // namespace plan

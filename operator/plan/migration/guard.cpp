@@ -26,8 +26,8 @@ using base::Json;
 using Primaries = std::map<int64_t, std::optional<contract::Tags>>;
 
 constexpr const char* kVerdictAnnotation = "scalableapp.dev/guard-verdict";
-// How long a release waits for the primaries to remove the guard. A primary also removes the guard
-// when the operator no longer waits.
+// How long a release waits for the primaries to remove the migration guard's checks. After this
+// timeout the release goes on, and the primaries still remove them.
 constexpr std::chrono::seconds kLongestDisarming{60};
 constexpr size_t kMostGuardFindings = 8;
 constexpr size_t kLongestFinding = 300;
@@ -41,7 +41,7 @@ std::string lineWithin(const std::string& text, size_t longest) {
     return base::cutUtf8(base::oneLine(text), longest);
 }
 
-// Returns a primary's report on this run, or null if the primary does not respond or know the run.
+// Returns a primary's report on the migration attempt `run`, or null if it has no such report.
 const contract::GuardTag* tagOfRun(const std::optional<contract::Tags>& tags,
                                    const std::string& run) {
     return tags && tags->guard && tags->guard->id == run ? &*tags->guard : nullptr;
@@ -62,8 +62,8 @@ std::string whyUnguarded(const ScalableApp& app) {
     return "";
 }
 
-// Returns whether only the guard and unfinished Jobs keep the next migration Job from being
-// created.
+// Whether the release needs a migration Job under `migration.guard` now. The Job may still have to
+// wait for the primaries to install the guard's checks, or for an earlier Job to end.
 bool jobIsDue(const ScalableApp& app, const Observed& observed) {
     return app.migration->guard && writesHere(app) && !isDraining(app) &&
            !migrationHasArrived(app) && !awaitsShardMap(app) &&
@@ -80,14 +80,14 @@ void enterStep(GuardStatus& record, GuardStep step, base::WallTime now) {
     }
 }
 
-// Returns the items of a GuardTag's `unenforced`, which is a list with the separator "; ".
+// Splits the reasons why a migration was not fully guarded, which are separated by "; ".
 std::vector<std::string> causesInLine(const std::string& line) {
     return line | std::views::split(std::string_view("; ")) |
            std::ranges::to<std::vector<std::string>>();
 }
 
-// Adds the reasons why the guard was incomplete, without duplicates. A primary repeats its earlier
-// reasons when it adds one, and several primaries may report the same.
+// Adds reasons why the migration was not fully guarded, without duplicates. A primary repeats its
+// earlier reasons when it adds one, and several primaries may report the same reason.
 void addUnenforced(GuardStatus& record, const std::string& causes) {
     for (const auto& cause : causesInLine(base::oneLine(causes))) {
         if (!record.unenforced.contains(cause)) {
@@ -97,9 +97,9 @@ void addUnenforced(GuardStatus& record, const std::string& causes) {
     record.unenforced = lineWithin(record.unenforced, kLongestUnenforced);
 }
 
-// Drops the reports of unchecked statements, for a first release, which has no earlier code to
-// break. A login that bypasses the guard is still reported, because the next migration would use it
-// too.
+// Removes the primaries' reports that the guard could not check some statements. They do not matter
+// for a first release, which has no earlier code to break. The report that the migration bypassed
+// the guard as another database user stays, because the next migration would do the same.
 void forgetUncheckedStatements(Primaries& primaries) {
     for (auto& [cluster, tags] : primaries) {
         if (tags && tags->guard) {
@@ -116,7 +116,8 @@ void collectFindings(const Primaries& primaries, GuardStatus& record) {
         if (tag == nullptr) {
             continue;
         }
-        // A primary knows only after disarming whether the Job has bypassed the guarded login.
+        // `unenforced` says why the migration was not fully guarded. It is final only after the Job
+        // has ended, when the primary knows whether the Job used an unguarded user.
         if (tag->step == "Disarmed") {
             addUnenforced(record, tag->unenforced);
         }
@@ -209,13 +210,14 @@ void followDisarming(const ScalableApp& app, const Observed& observed, const Pri
         std::ranges::any_of(jobs, [&](const Json* job) { return guardRunOf(*job) == record.run; });
     if (hasRun && countAtStep(primaries, record.run, "Disarmed") < primaries.size()) {
         addUnenforced(record, "a primary did not report what it had found");
-        // Only `accept` can have let a breaking change through. Without it, the guard rolls such
-        // changes back.
+        // A primary's report is missing. If `migration.guard.accept` allows breaking changes,
+        // assume that the migration made one. Without `accept`, the guard has rolled back any.
         record.breaksPrevious =
             record.breaksPrevious || (record.job == migrationName(app) && isAccepted(app));
     }
-    // An unused login is reported only if a Job completed and no cluster saw the login. A failed
-    // Job may not have got that far, and a Job need not use every cluster.
+    // The guard checks only the user `app-migration`, so warn if the migration never logged in as
+    // that user. A Job must have completed, because a failed one may never have connected. Every
+    // cluster must report the user as unused, because a Job need not use every cluster.
     const bool hasCompleted = std::ranges::any_of(jobs, [&](const Json* job) {
         return guardRunOf(*job) == record.run && endedAs(*job, "Complete") != nullptr;
     });
@@ -296,7 +298,7 @@ GuardStatus nextGuardRecord(const ScalableApp& app, const Observed& observed) {
         forgetUncheckedStatements(primaries);
     }
     collectFindings(primaries, out);
-    // A record that was recovered from a Job lacks the statement counts, so they are read again.
+    // A lost guard status that was rebuilt from a Job has no statement counts, so read them again.
     if (out.step != GuardStep::Arming && out.step != GuardStep::Waiting && out.statements == 0 &&
         out.periodSeconds == 0) {
         noteBasis(app, primaries, out);

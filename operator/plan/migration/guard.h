@@ -1,11 +1,13 @@
-// The steps of `migration.guard`. The database primaries do the work (operator/patroni/guard).
+// The steps of `migration.guard`, which stops a schema migration that would block or break the
+// running release. The database primaries do the work (operator/patroni/guard).
 //
-//   Arming     a Job is due: the primaries install the commit check and get the Job's password
-//   Waiting    the primaries wait for long transactions, for at most a minute
+//   Arming     a migration Job is due: the primaries install a check that runs at its commits,
+//              and get the password for the Job's database login
+//   Waiting    the primaries wait for long transactions to end, for at most a minute
 //   Running    Jobs are created, and the primaries watch them
 //   Disarming  the Jobs have ended: the primaries report their findings and remove the check
 //
-// Settings and Jobs follow the last status, so each step is recorded before it takes effect.
+// A step is first written to the status, and takes effect only when a later reconcile reads it.
 #pragma once
 
 #include <map>
@@ -21,21 +23,21 @@ namespace plan {
 // Returns whether `migration.guard.accept` names the image of the spec's release.
 bool isAccepted(const api::ScalableApp& app);
 
-// Returns the primary's tags for each database cluster that has data of the application. An entry
-// is empty if no primary of that cluster responds.
+// Returns the Patroni tags of the primary of each database cluster that has data of the
+// application, by cluster number. An entry is empty if no primary of that cluster responds.
 std::map<int64_t, std::optional<contract::Tags>> tagsOfPrimaries(const api::ScalableApp& app,
                                                                  const Observed& observed);
 
 GuardStatus nextGuardRecord(const api::ScalableApp& app, const Observed& observed);
 
-// Returns the guard's run id for a new Job, or an empty string for an unguarded Job. Returns
-// nullopt if no Job may be created now.
+// Returns the ID of the guarded attempt that a new Job belongs to, or "" for an unguarded Job.
+// Returns nullopt if no Job may be created now.
 std::optional<std::string> runForNewJob(const api::ScalableApp& app, const Observed& observed);
 
-// Copies the final record to the Jobs, where it outlasts the status and later releases.
+// Annotates the Jobs with the guard's result, so that it survives a lost status or a new release.
 void recordVerdict(const api::ScalableApp& app, const Observed& observed, TierIntents& out);
 
-// Implements Tier::recover: rebuilds the guard's record for the spec's release from its Jobs.
+// Rebuilds `status.migration.guard` from the current release's Jobs after the status was lost.
 void recoverGuard(const api::ScalableApp& app, const Observed& observed, api::AppStatus& out);
 
 }  // namespace plan

@@ -13,8 +13,8 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-// The database user of a guarded migration, also defined in operator/patroni/logins.py. It cannot
-// collide with a role of the spec, which has no hyphen.
+// The database user of a migration with `migration.guard`, as in operator/patroni/logins.py. The
+// hyphen prevents a clash with the spec's roles, whose names cannot have one.
 constexpr const char* kGuardedUser = "app-migration";
 constexpr const char* kGuardedPurpose = "migration";
 
@@ -50,7 +50,8 @@ void putUnderGuard(const ScalableApp& app, const std::string& run, Json& job) {
     replaceSecret(job["spec"]["template"], databaseBindingName(app), guardedSecretName(app));
     auto& annotations = job["metadata"]["annotations"];
     annotations[kGuardRunAnnotation] = run;
-    // A Job that the guard has stopped is replaced when this annotation changes.
+    // A Job is replaced when its hash changes, and this annotation puts `migration.guard` into the
+    // hash. So changing those settings retries a migration that the guard has stopped.
     annotations["scalableapp.dev/guard"] =
         isAccepted(app)
             ? "accept"

@@ -1,5 +1,7 @@
-// The database login of a guarded migration. It acts as the application's login, and identifies the
-// Job's sessions with any driver. PostgreSQL accepts the login only while the guard is armed.
+// `migration.guard` turns on the guard, which stops schema migrations that block or break the
+// application. To recognize a migration's sessions with any driver, the guard has the migration Job
+// log in as the database role app-migration, which this file provides. That role acts as the
+// application's own role, and can log in only while the guard is on.
 #pragma once
 
 #include <string>
@@ -10,18 +12,18 @@ namespace plan {
 
 std::string guardedSecretName(const api::ScalableApp& app);
 
-// Returns whether the application uses its own database, and not the source of an import.
+// Whether the application connects to its own database, and not to one that is being imported.
 bool isBoundToOwnDatabase(const api::ScalableApp& app);
 
-// Returns whether the spec gives the Job a DATABASE_URL with another login.
+// Whether the user has set the migration Job's DATABASE_URL to a login other than the operator's.
 bool hasOwnDatabaseUrl(const api::ScalableApp& app);
 
-// Makes a Job use the guarded login, by replacing every reference to the application's database
-// Secret, even the user's own. Requires `migration.guard`.
+// Makes a Job log in as the migration's database user. Every reference to the application's
+// database Secret is replaced, even those written in the spec. Requires `migration.guard`.
 void putUnderGuard(const api::ScalableApp& app, const std::string& run, base::Json& job);
 
-// Adds the login's Secret for planned and existing Jobs, and sends the password to the primaries
-// that need it.
+// Adds the Secret of the migration's database user if a Job needs it. Also sends that user's
+// password to each primary that reports the step NeedsPassword.
 void addGuardLogin(const api::ScalableApp& app, const Observed& observed, TierIntents& out);
 
 }  // namespace plan

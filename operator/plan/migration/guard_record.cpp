@@ -12,7 +12,7 @@ namespace {
 using base::Json;
 using base::textAt;
 
-// Returns whether a Job may use this database. A shard's Job uses one, and the release's Job any.
+// Whether a migration Job may use this database. A shard's Job uses only its shard.
 bool worksIn(const Json& job, const std::string& database) {
     const auto& variables = base::arrayAt(job, "/spec/template/spec/containers/0/env");
     return std::ranges::none_of(variables, [&](const Json& variable) {
@@ -30,8 +30,8 @@ bool awaitsVerdict(const GuardStatus& record, const Json& job) {
 const GuardFinding* stopOf(const GuardStatus& record, const Json& job) {
     const GuardFinding* out = nullptr;
     for (const auto& finding : record.findings) {
-        // Any other reason takes precedence over kMigrationBlocked, because a retry would meet it
-        // again.
+        // Prefer any other finding to kMigrationBlocked (the Job waited for a lock). That reason
+        // makes the operator retry the migration, which would only fail on the other problem again.
         if (!finding.accepted && finding.run == guardRunOf(job) && worksIn(job, finding.database) &&
             (out == nullptr || out->reason == kMigrationBlocked)) {
             out = &finding;

@@ -16,9 +16,9 @@
 namespace plan {
 namespace {
 
-// Returns the id of the release whose statements the database records. A release counts as running
-// until the last pod with its image has ended, so that its workers and jobs do not count for the
-// next.
+// Returns the ID of the running release. The migration guard records the application's SQL under
+// this ID, to check later migrations against it. The previous ID, `before`, stays until its last
+// pod has ended, so that an old worker's statements are not attributed to the new release.
 std::string runningRelease(const Observed& observed, const std::string& before) {
     std::set<std::string> ofWeb;
     for (const auto& child : observed.children) {
@@ -38,8 +38,8 @@ std::string runningRelease(const Observed& observed, const std::string& before) 
     return ofWeb.size() == 1 ? *ofWeb.begin() : before;
 }
 
-// Returns whether canary pods may use the database. This is true even before the first pod exists,
-// because the database members learn of the canary seconds later.
+// Returns whether canary pods may send SQL statements. It is true even before the first canary pod
+// exists, because the migration guard in the database's pods takes seconds to learn of the canary.
 bool canaryMaySendStatements(const api::ScalableApp& app, const Observed& observed) {
     return app.status.canary->step == api::CanaryStep::Starting ||
            std::ranges::any_of(observed.children, [](const base::Json& child) {
@@ -49,8 +49,9 @@ bool canaryMaySendStatements(const api::ScalableApp& app, const Observed& observ
 }
 
 void addGuardSettings(const SettingsInput& given, DynamicSettings& out) {
-    // The initial settings get no guard. They are part of the pod template, which `migration.guard`
-    // must not change.
+    // `observed` is null when the initial settings of a new database are built. Those are part of
+    // the pod template, so they omit the guard: a change of `migration.guard` must not restart
+    // pods.
     if (given.observed == nullptr) {
         return;
     }
@@ -63,14 +64,15 @@ void addGuardSettings(const SettingsInput& given, DynamicSettings& out) {
         wanted.canary = true;
     }
     if (guard && record.isArmed()) {
-        // An earlier release's Job keeps its `accept`, because the spec may already name the next
-        // release.
+        // With `accept`, the guard reports problems but does not block the migration. If the
+        // migration Job belongs to an earlier release, it keeps its previous `accept`, because the
+        // value in the spec may be meant for the next release.
         const bool accept =
             record.job == migrationName(app) ? isAccepted(app) : before.run && before.run->accept;
         wanted.run = {
             .id = record.run, .maxBlockSeconds = guard->maxBlockSeconds, .accept = accept};
     } else if (!guard && before.run && unfinishedMigration(*given.observed) != nullptr) {
-        // The guard was removed from the spec, but the running Job needs its login until it ends.
+        // The guard was removed from the spec, but a running Job still needs its database user.
         wanted.run = {
             .id = before.run->id, .maxBlockSeconds = before.run->maxBlockSeconds, .accept = true};
     }

@@ -1,5 +1,5 @@
-// The settings that the migration guard sends to the database members: the running release, and the
-// run to guard.
+// The settings that the PostgreSQL pods get for `migration.guard`, which stops harmful migrations:
+// the ID of the running release, and the migration attempt to watch.
 #pragma once
 
 #include "plan/database/bundle.h"

@@ -15,8 +15,8 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-// The reconcile interval between the guard's steps. Without it, each step would wait up to five
-// seconds for the primaries' responses to be read.
+// The reconcile interval while `migration.guard` goes through its steps (guard.h). Otherwise each
+// step would wait up to five seconds, until the operator next polls the database primaries.
 constexpr std::chrono::seconds kBetweenGuardSteps{1};
 constexpr size_t kLongestObstacle = 200;
 
@@ -33,7 +33,7 @@ std::string periodText(int64_t seconds) {
     return std::to_string(seconds) + " s";
 }
 
-// Returns a text such as "212 statements seen in 3 h, 4 unchecked".
+// Returns what the guard's verdict is based on, as in "212 statements seen in 3 h, 4 unchecked".
 std::string basisText(const GuardStatus& record) {
     return std::format("{} statement{} seen in {}, {} unchecked", record.statements,
                        record.statements == 1 ? "" : "s", periodText(record.periodSeconds),
@@ -124,7 +124,7 @@ void reportMigrationGuard(const ScalableApp& app, const Observed& observed, Tier
         return;
     }
     out.summary.migration.edit().guard = record;
-    // The plan is repeated soon, because only the next plan acts on a new step.
+    // Reconcile again soon, because a new step takes effect only in the next reconcile.
     if (record.step != before.step ||
         (record.isUnderWay() &&
          (record.step != GuardStep::Running || unfinishedMigration(observed) == nullptr))) {
@@ -149,8 +149,8 @@ void reportMigrationGuard(const ScalableApp& app, const Observed& observed, Tier
                         .step = api::word(record.step),
                         .message = record.job + " " + text},
                        observed.now, out);
-        // Show the guard's step. Otherwise the status would say that the migration waits for the
-        // servers, or is done.
+        // While `migration.guard` works before or after the Job, report its step as the progress.
+        // The status would otherwise wrongly say that the migration waits for servers, or is done.
         if (out.serving ? isOfSpec
                         : !out.cause && unfinishedMigration(observed) == nullptr &&
                               out.doing == "WaitingForServers") {

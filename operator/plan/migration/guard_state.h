@@ -1,4 +1,5 @@
-// The messages, warnings and events about the guard of a migration.
+// The messages, warnings and events of `migration.guard`, which stops a schema migration that would
+// block or break the running application.
 #pragma once
 
 #include "plan/migration/guard_record.h"
@@ -6,11 +7,11 @@
 
 namespace plan {
 
-// Adds to the cause of a failed Job what the guard did to it, or to an earlier attempt.
+// Adds to `cause` (why `job` failed) whether the guard stopped this Job or an earlier attempt.
 void explainByGuard(const api::ScalableApp& app, const GuardStatus& record, const base::Json& job,
                     Cause& cause);
 
-// Adds the guard's next record, step, warnings and events to the state of the migration tier.
+// Adds the guard's new status, warnings and events to the state of the migration tier.
 void reportMigrationGuard(const api::ScalableApp& app, const Observed& observed, TierState& out);
 
 }  // namespace plan

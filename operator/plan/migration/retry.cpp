@@ -21,13 +21,13 @@ using base::Json;
 using base::textAt;
 using namespace std::chrono_literals;
 
-// How much later than a client a tier's condition may notice a lost server.
+// The longest delay between a client losing a server and the tier's condition showing that loss.
 constexpr auto kDetectionDelay = 60s;
 constexpr auto kBackoffStep = 10s;
 
 // The errors of PostgreSQL, Redis, RabbitMQ and their drivers when a server is down or no longer
-// the primary. The log is searched for them, because a switchover can be too short to change a
-// condition.
+// the primary. A failed migration's log is searched for them, because a switchover can be too short
+// to show in the application's status conditions.
 constexpr std::array kConnectionErrors{"connection refused",
                                        "connection reset",
                                        "connection timed out",
@@ -89,7 +89,7 @@ std::optional<int64_t> retriesBefore(const Json& job) {
 }
 
 int64_t retriesSoFar(const ScalableApp& app) {
-    // The count restarts after a final failure, because only a user can start the migration again.
+    // The count is 0 after a final failure, because a user's next attempt is not a retry.
     const auto* migrated = api::findCondition(app.status.conditions, "Migrated");
     if (app.status.migration->job != migrationName(app) ||
         (migrated != nullptr &&
@@ -107,15 +107,16 @@ std::optional<base::WallTime> retryTime(const ScalableApp& app, const Json& job,
     if (!before || *before >= kMaxMigrationRetries || !failedAt) {
         return std::nullopt;
     }
-    // The guard's verdict is checked first, because a session that the guard ended also logs a lost
-    // connection.
+    // `migration.guard` stops a harmful migration by ending its database session. In the Job's log,
+    // that looks like a server outage, so the guard's findings are checked first. A migration that
+    // the guard stopped is retried only if it was waiting for a lock.
     const auto guard = guardRecordOf(app);
     const auto* stop = stopOf(guard, job);
     if (awaitsVerdict(guard, job) || (stop != nullptr && stop->reason != kMigrationBlocked)) {
         return std::nullopt;
     }
-    // A recorded decision to retry stays valid, because its evidence disappears with the pod or
-    // when the server returns.
+    // If the status already counts this retry, do not look for the outage again. Its evidence may
+    // be gone, because the pod's log was deleted or the server's condition has changed again.
     bool decided = stop != nullptr || retriesSoFar(app) > *before;
     if (!decided && !serverWasAway(app, job, *failedAt) &&
         !logBlamesServer(lastLogLines(app, pods))) {

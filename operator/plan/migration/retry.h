@@ -1,5 +1,5 @@
-// Decides whether a failed migration is retried: if a server was unavailable while it ran, or if
-// the guard ended it while it waited for a lock.
+// Decides whether to retry a failed migration. A retry follows if a server such as the database was
+// unavailable during the migration, or if `migration.guard` ended it while it waited for a lock.
 //
 // A retry is a new Job of the same name. An annotation of the Job has the number of earlier
 // retries, and `status.migration.retries` carries the count from one Job to the next.
@@ -15,8 +15,8 @@ namespace plan {
 inline constexpr const char* kRetriesAnnotation = "scalableapp.dev/retries";
 inline constexpr int64_t kMaxMigrationRetries = 3;
 
-// Returns whether the database, cache and queue are ready, and any requested maintenance is in
-// effect.
+// Returns whether the migration may start. For example, the database, cache and queue must be
+// ready, and maintenance mode must be in effect if it was requested.
 bool migrationMayStart(const api::ScalableApp& app, const Observed& observed);
 
 // Returns the number of retries before this Job, or nothing if an older operator created the Job.

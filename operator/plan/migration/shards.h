@@ -1,5 +1,5 @@
-// The migration of a sharded database. Each shard has its own Job, so a failed migration resumes at
-// that shard. The release's Job runs last, for the database `app`, and then the rollout continues.
+// The schema migration of a sharded database. Each shard has its own Job, so a retry resumes at the
+// shard that failed. The Job for the main database `app` runs last, and then the rollout continues.
 #pragma once
 
 #include <cstdint>
@@ -17,7 +17,7 @@ inline constexpr const char* kShardRole = "shard";
 
 struct ShardRun {
     int64_t shard = 0;
-    std::string name;                 // the name of the shard's Job
+    std::string name;
     const base::Json* job = nullptr;  // points into `observed`; null until the Job exists
 
     bool isDone() const;
@@ -30,8 +30,8 @@ std::string shardJobName(const api::ScalableApp& app, int64_t shard);
 // shards are.
 bool awaitsShardMap(const api::ScalableApp& app);
 
-// Returns a run for each shard, except shards that are still in the database `app`. Returns none
-// once the release is migrated.
+// Returns a run for each shard, except shards whose rows are still in the main database `app`.
+// Returns none once the release's migration has finished.
 std::vector<ShardRun> shardRuns(const api::ScalableApp& app, const Observed& observed);
 
 // Returns `migration.env` with URLs that bypass the pooler, because migrations need session state.

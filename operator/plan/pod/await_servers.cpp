@@ -20,8 +20,8 @@ struct ShellImage {
     std::vector<std::string> pullSecrets;
 };
 
-// Returns a server's image for running a shell script, because the application's image may have no
-// shell. Redis's image is preferred as the smallest.
+// Returns the image of Redis, PostgreSQL or RabbitMQ for running a shell script, because the
+// application's image may have no shell. Redis's image is preferred as the smallest.
 std::optional<ShellImage> shellImageOf(const api::ScalableApp& app) {
     const auto of = [](const auto& tier) {
         return ShellImage{tier->image, tier->overrides.imagePullSecrets};
@@ -60,8 +60,8 @@ void awaitServers(const api::ScalableApp& app, Json& pod) {
     if (!app.platform.openShift) {
         container["securityContext"]["runAsUser"] = kNobody;
     }
-    // The init container gets the task's own resources, so it does not raise the pod's total and
-    // satisfies the same quota.
+    // The init container gets the main container's resources. It then satisfies the same
+    // ResourceQuota, and does not raise the pod's total, as the two never run at the same time.
     if (const auto* resources = base::at(pod, "/spec/containers/0/resources")) {
         container["resources"] = *resources;
     }

@@ -1,4 +1,5 @@
-// Makes a task's pod wait until the NetworkPolicies of the application's servers admit it.
+// Makes the pod of a migration or job wait until the NetworkPolicies of the application's servers,
+// such as the database, let it connect.
 #pragma once
 
 #include "api/scalable_app.h"
@@ -8,11 +9,11 @@ namespace plan {
 
 inline constexpr const char* kAwaitContainer = "await-servers";
 
-// Adds the init container that waits, unless the operator runs no server for the application. Call
-// it before the overrides are applied.
+// Adds an init container that waits until the servers are reachable, unless the operator runs no
+// server for the application. Call it before the user's `overrides` are applied.
 void awaitServers(const api::ScalableApp& app, base::Json& pod);
 
-// Adds the pull secrets for the image of the waiting init container.
+// Adds the pull secrets for the image of the init container that awaitServers() adds.
 void addServerPullSecrets(const api::ScalableApp& app, api::Overrides& overrides);
 
 }  // namespace plan

@@ -14,12 +14,12 @@
 
 namespace plan {
 
-// Adds the bindings to the first container of the template. With `direct`, they bypass any pooler.
-// Call it before the overrides are applied.
+// Gives the template's first container the servers' addresses and logins. With `direct`, the
+// addresses bypass any connection pooler. Call it before the user's `overrides` are applied.
 void bind(const api::ScalableApp& app, base::Json& podTemplate, bool direct = false);
 
-// Redirects the user's own references to a pooler's Secret to the server's Secret. Call it after
-// the overrides are applied.
+// Replaces a pooler's Secret with its server's Secret wherever the user's own settings refer to it,
+// so that the pods bypass the pooler. Call it after the overrides are applied.
 void bypassPoolers(const api::ScalableApp& app, base::Json& podTemplate);
 
 // Replaces references to the Secret `from` with `to` in the variables and volumes of all

@@ -1,9 +1,9 @@
 // Restarts pods when a Secret or ConfigMap that they use changes, because most programs read these
 // only at startup.
 //
-// An annotation on the Deployment records the versions that its pods run with. An object without a
-// recorded version causes no rollout, so neither a newer operator nor wider permissions restart a
-// pod.
+// An annotation on the Deployment records the versions that its pods run with. The operator may see
+// a Secret or ConfigMap for the first time after its own upgrade or with a new permission. That is
+// no change, so the version is added to the annotation without restarting the pods.
 #pragma once
 
 #include <set>
@@ -15,18 +15,19 @@
 
 namespace plan {
 
-// The annotation with the recorded versions, such as "ConfigMap/shop=12 Secret/keys=7". It is on
-// the Deployment, and after a change also on its pods.
+// The annotation that lists the versions of the Secrets and ConfigMaps that the pods run with, such
+// as "ConfigMap/shop=12 Secret/keys=7". It is on the Deployment, and after a change also on its
+// pods.
 inline constexpr const char* kConfigAnnotation = "scalableapp.dev/config";
 
 // Returns the Secrets and ConfigMaps that these settings use, in the form "ConfigMap/shop". The
 // operator's own Secrets are not included, because they never change.
 std::set<std::string> configOf(const std::vector<api::EnvVar>& env, const api::PodParts& parts);
-// Returns the Secrets and ConfigMaps of all Deployments that restart when one changes.
+// Returns the Secrets and ConfigMaps whose change restarts the web pods or a worker.
 std::set<std::string> configOf(const api::ScalableApp& app);
 
-// Makes the Deployment follow the objects in `uses`, and those that `spec.env` and `spec.envFrom`
-// refer to. Call it after adding the Deployment's intent to `out`.
+// Rolls out the Deployment when a Secret or ConfigMap in `uses`, `spec.env` or `spec.envFrom` has
+// changed. Call it after adding the desired Deployment to `out`.
 void followConfig(const api::ScalableApp& app, const std::set<std::string>& uses,
                   const base::Json* deployment, const Observed& observed, TierIntents& out);
 

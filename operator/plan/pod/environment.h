@@ -15,8 +15,8 @@ base::Json environmentSourcesOf(const std::vector<api::EnvSource>& sources);
 // `shared` as $(NAME).
 base::Json mergedEnvironment(base::Json shared, const base::Json& own);
 
-// Adds the spec's fields that apply to every process to a template whose first container is the
-// application's. Call it before bind() and addParts().
+// Adds the spec's settings that all the application's pods share to a pod template, whose first
+// container must be the application's. Call it before bind() and addParts().
 void addSharedSettings(const api::ScalableApp& app, base::Json& podTemplate);
 
 // Applies only `runAsUser`, `fsGroup` and `allowRoot` from the spec to the template.

@@ -9,8 +9,9 @@
 
 namespace plan {
 
-// The first container of the template must be the application's. Call it after bind(), so that
-// containers without their own image get the same bindings.
+// Adds `parts` to a template whose first container is the application's. Containers without their
+// own image copy that container's environment. So call this after bind() has added the servers'
+// addresses and logins to it.
 void addParts(const api::PodParts& parts, base::Json& podTemplate);
 
 // Returns a container's `resources` with only the requests and limits that are given.

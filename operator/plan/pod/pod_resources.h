@@ -1,5 +1,5 @@
-// Compares container resources, and changes them in place without a restart. A template argument
-// may also be a pod, because both have `metadata` and `spec.containers`.
+// Compares container resources, and changes them in place without a restart. A function that takes
+// a pod template also accepts a pod, because both have `metadata` and `spec.containers`.
 #pragma once
 
 #include <string>
@@ -8,7 +8,7 @@
 
 namespace plan {
 
-// The annotation of a web Deployment with digestWithoutResources() of its template.
+// The annotation in which a web Deployment stores digestWithoutResources() of its pod template.
 inline constexpr const char* kDigestAnnotation = "scalableapp.dev/template-digest";
 
 // Returns a hash of a template without its containers' requests and limits. Templates with the same
@@ -21,7 +21,7 @@ base::Json withoutResources(base::Json podTemplate);
 // Returns `podTemplate` with the requests and limits of the matching containers in `from`.
 base::Json withResourcesOf(base::Json podTemplate, const base::Json& from);
 
-// Whether two templates have literally the same requests and limits, as equal templates must.
+// Whether the containers of two pod templates have literally the same requests and limits.
 bool sameResources(const base::Json& a, const base::Json& b);
 
 // Whether the template's resources are in the pod's spec (hasResources), and whether the pod's
@@ -33,8 +33,8 @@ bool usesResources(const base::Json& pod, const base::Json& podTemplate);
 // it does not.
 std::string resizeProblem(const base::Json& from, const base::Json& to);
 
-// These return JSON patches for a pod's `resize` subresource and for a ReplicaSet. Each patch tests
-// that it reaches the intended object.
+// These return JSON patches for a pod's `resize` subresource and for a ReplicaSet. Each patch fails
+// if the object's UID or the names of its containers have changed.
 base::Json podResize(const base::Json& pod, const base::Json& podTemplate);
 base::Json replicaSetResize(const base::Json& replicaSet, const base::Json& podTemplate);
 

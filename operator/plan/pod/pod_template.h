@@ -15,12 +15,11 @@ namespace plan {
 inline constexpr const char* kZoneDomain = "topology.kubernetes.io/zone";
 inline constexpr const char* kNodeDomain = "kubernetes.io/hostname";
 
-// Returns soft topology spread constraints over these domains, because a pod in a crowded zone is
-// better than no pod. Each revision is spread separately, so that removing the old pods leaves no
-// gap.
+// Returns topology spread constraints over these domains. They are soft, as a pod in a crowded zone
+// is better than none. Each revision is spread separately, so that the pods are still even once a
+// rollout has removed the old ones.
 base::Json spreadOver(const std::vector<const char*>& domains, const base::Json& selector);
 
-// Returns a node affinity that allows only the nodes of these zones.
 base::Json zoneAffinity(const std::vector<std::string>& zones);
 
 // Returns a downward API volume item that presents a pod's annotation as a file. Configuration and
@@ -36,7 +35,7 @@ struct ProxyPod {
     base::Json labels;
     base::Json selector;
     int64_t user = 0;
-    int64_t graceSeconds = 0;  // see timeouts.h
+    int64_t graceSeconds = 0;  // the termination grace period (see timeouts.h)
     base::Json container;
     base::Json volumes;
 };
@@ -56,12 +55,12 @@ base::Json proxyReadiness(const api::ScalableApp& app, const char* adminPath);
 // overloaded proxy would only remove capacity.
 base::Json proxyLiveness();
 
-// Returns the cause for an `overrides.podTemplatePatch` that cannot be applied. `part` names the
-// part of the tier, such as a worker.
+// Returns the problem to report for an `overrides.podTemplatePatch` that cannot be applied. `part`
+// names the part of the tier, such as a worker.
 Cause invalidPatch(const std::string& problem, const std::string& part = "");
 
-// Applies the user's overrides to a template. Neither they nor their patch can change `labels`, the
-// operator's own labels. An error names the field and its problem.
+// Applies the user's overrides to a pod template. The operator's own `labels` cannot be overridden,
+// not even by `podTemplatePatch`. An error names the field and its problem.
 base::Result<base::Json> withOverrides(base::Json podTemplate, const api::Overrides& overrides,
                                        const base::Json& labels);
 

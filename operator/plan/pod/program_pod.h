@@ -1,6 +1,6 @@
-// The pod templates of workers, jobs and migrations, which run the application's own programs. They
-// can be scheduled wherever the web pods can, and have the same bindings. An error names the field
-// and its problem.
+// The pod templates of workers, jobs and migrations, which run the application's own programs.
+// These pods can be scheduled wherever the web pods can, and get the same server addresses and
+// logins (bindings.h). If a template cannot be built, the error names the spec field.
 #pragma once
 
 #include <cstdint>
@@ -21,7 +21,7 @@ struct ProgramPod {
     api::Overrides overrides = {};
     bool direct = false;  // bypass any pooler
     bool awaitsServers = false;
-    bool withoutBindings = false;  // omit the bindings and the shared variables
+    bool withoutBindings = false;  // omit the servers' logins, `spec.env` and `spec.envFrom`
 };
 base::Result<base::Json> programPod(const api::ScalableApp& app, ProgramPod pod);
 

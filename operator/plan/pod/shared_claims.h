@@ -6,7 +6,8 @@
 
 namespace plan {
 
-// Call it after the user's patch, which may add such a volume or mount either name.
+// Merges the volumes that refer to the same PVC. Call it after the user's `podTemplatePatch`, which
+// may add such a volume or mount one by its original name.
 void joinVolumesOfOneClaim(base::Json& podTemplate);
 
 }  // namespace plan

@@ -15,8 +15,8 @@ namespace plan {
 // unusable after an error.
 base::Status strategicMerge(base::Json& object, const base::Json& patch);
 
-// Returns the patch that turns `from` into `to`, apart from the order of list items. The patch uses
-// null only to remove a value that is not a map.
+// Returns the patch that turns `from` into `to`, apart from the order of list items. The patch
+// removes a map with `"$patch": "delete"`, and any other field with null.
 base::Json strategicDifference(const base::Json& from, const base::Json& to);
 
 }  // namespace plan

@@ -15,8 +15,8 @@ bool clusterAssignsUserId(const api::ScalableApp& app, const SetView& set) {
     if (running != nullptr) {
         return hasAssignedUserId(*running);
     }
-    // Without a StatefulSet the existing pods decide, because they outlive one that is being
-    // replaced.
+    // Without a StatefulSet, follow the existing pods, which keep running while their StatefulSet
+    // is recreated.
     return set.pods.empty() ? app.platform.openShift : hasAssignedUserId(*set.pods.front());
 }
 

@@ -7,9 +7,9 @@
 
 namespace plan {
 
-// Removes the user, the group and `fsGroup` from the template if the cluster assigns them. An
-// existing set keeps its choice, because its data already has an owner. Call it before the
-// overrides, whose `runAsUser` must stay.
+// Removes `runAsUser`, `runAsGroup` and `fsGroup` if OpenShift assigns them. An existing
+// StatefulSet never switches between fixed and assigned IDs, because its files already have an
+// owner. Call it before applying `overrides`, whose `runAsUser` must stay.
 void adaptUserIds(const api::ScalableApp& app, base::Json& podTemplate, const SetView& set = {});
 
 bool hasAssignedUserId(const base::Json& podTemplate);

@@ -12,10 +12,12 @@
 namespace plan {
 
 inline constexpr const char* kPoolerTier = "pooler";
-// The connections kept free for the superuser, the agents, migrations and DATABASE_DIRECT_URL.
+// The database connections that the pooler leaves free for the superuser, the operator's agents,
+// migrations and DATABASE_DIRECT_URL.
 inline constexpr int64_t kReservedConnections = 10;
 
-// The advice for drivers that prepare and execute an unnamed statement in two transactions.
+// Advice for users whose driver prepares an unnamed statement in one transaction and executes it in
+// another, which fails with transaction pooling.
 inline constexpr const char* kDriverSettings =
     "Go's lib/pq needs `binary_parameters=yes`, and pgx any `default_query_exec_mode` but "
     "`describe_exec`";
@@ -29,12 +31,11 @@ inline std::string poolerSelector(const api::ScalableApp& app) {
     return std::string(api::kAppLabel) + "=" + app.name + "," + api::kTierLabel + "=" + kPoolerTier;
 }
 
-// Whether, in the last minute, a pooler pod had no client slot left or a client waited a second for
-// a full pool.
+// Whether, in the last minute, a pooler pod reached its client limit, or a client waited a second
+// for a free database connection.
 bool poolerIsFull(const Observed& observed);
 
-// Returns a warning's message if every process uses the database's direct address, and otherwise
-// "".
+// Returns a warning if all the application's processes connect directly to the database, or "".
 std::string unusedPoolerProblem(const api::ScalableApp& app);
 
 }  // namespace plan

@@ -1,4 +1,4 @@
-// The memory that a pooler's clients need.
+// The memory that a pooler (PgBouncer) needs for its client connections.
 #pragma once
 
 #include <cstdint>
@@ -8,7 +8,6 @@
 
 namespace plan {
 
-// Returns the memory that one pooler pod needs for `maxClientConnections` clients.
 int64_t poolerNeedsMiB(const api::Pooler& pooler);
 
 // Returns the pooler's resources. The default memory limit is at least poolerNeedsMiB().

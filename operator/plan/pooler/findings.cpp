@@ -17,7 +17,7 @@ namespace {
 
 constexpr const char* kPoolerFindingsPoll = "pooler/findings";
 
-// Returns the comma-separated names of the pooler pods that report this finding.
+// Returns the comma-separated names of the pooler pods that report the flag `finding` as true.
 std::string poolersReporting(const char* finding, const Observed& observed) {
     std::vector<std::string> pods;
     for (const auto& [pod, answer] : answersTo(observed, kPoolerFindingsPoll)) {
@@ -66,8 +66,8 @@ void addPoolerClients(const Observed& observed, std::vector<Warning>& out) {
     }
 }
 
-// Warns of clients that rely on session state under transaction pooling. The members read both
-// findings from PostgreSQL's log (operator/patroni/server_log.py).
+// Warns of clients that rely on session state under transaction pooling. The database's pods detect
+// such clients in PostgreSQL's log (operator/patroni/server_log.py).
 void addPooledSessionState(const api::ScalableApp& app, const Observed& observed,
                            std::vector<Warning>& out) {
     constexpr size_t kMostNames = 8;

@@ -1,5 +1,5 @@
-// Turns into warnings what the pooler pods report about themselves and their clients
-// (patroni/pooler), and what the database's members report about pooled sessions.
+// Builds the pooler's warnings. The pooler pods report on themselves and their clients
+// (patroni/pooler), and the database pods report on the sessions that come through a pooler.
 #pragma once
 
 #include <vector>

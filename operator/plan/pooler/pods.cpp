@@ -17,12 +17,12 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-// How long a terminating pod keeps accepting connections, until no node sends it new ones.
+// How long a terminating pod still accepts connections, while nodes stop routing new ones to it.
 constexpr int64_t kPoolerDrainSeconds = 10;
 constexpr int64_t kTransactionGraceSeconds = 30;
 constexpr const char* kKeyVolume = "ca-key";
-// The annotation of every pooler Deployment, except one that keeps the earlier default mode
-// `Transaction`.
+// Marks a pooler Deployment for which an omitted `mode` means `Session`. Older Deployments that run
+// in `Transaction` mode, the former default, lack the annotation and keep that mode.
 constexpr const char* kDefaultModeAnnotation = "scalableapp.dev/default-mode";
 
 contract::Pooler settingsOf(const ScalableApp& app, const api::Pooler& pooler) {
@@ -33,8 +33,9 @@ contract::Pooler settingsOf(const ScalableApp& app, const api::Pooler& pooler) {
             .tlsRequired = tls && tls->required,
             .writeHost = hostOf(app, databaseWriteName(app)),
             .readHost = hostOf(app, databaseReadName(app)),
-            // A fallback for a pod that starts while cluster 0 is down. It is always set, so that
-            // adding cluster 1 restarts no pooler.
+            // With sharding, a pooler that starts while PostgreSQL cluster 0 is down reads the
+            // shards' locations from cluster 1. Always set, so that adding cluster 1 restarts no
+            // pooler.
             .secondHost = hostOf(app, databaseWriteName(app, 1)),
             .peersHost = hostOf(app, poolerPeersName(app)),
             .tlsNames = tlsNamesOf(app, poolerName(app))};
@@ -76,7 +77,7 @@ contract::Pooler settingsIn(const Json& deployment) {
     return contract::fromJson<contract::Pooler>(bundleSettingsOf(deployment));
 }
 
-// Whether the pooler runs in `Transaction` mode without resetting sessions, as it could in 0.8.
+// Whether the pooler is in `Transaction` mode but resets no sessions, as operator 0.8 allowed.
 bool runsWithoutReset(const Json& deployment) {
     const auto settings = settingsIn(deployment);
     return settings.mode == api::kTransactionMode && !settings.protectsStatements;
@@ -103,7 +104,8 @@ base::Result<Json> poolerDeployment(const ScalableApp& app, const api::Pooler& p
     const auto db = clusterOf(app);
     const Json selector = selectorFor(app, kPoolerTier);
     auto settings = settingsOf(app, pooler);
-    // The bundle of 0.8 needs this setting, and runs until the database's members have restarted.
+    // Only the pooler image of operator 0.8 reads this setting. After an operator upgrade, poolers
+    // keep that image until the database's pods have restarted.
     if (pooler.mode == api::kTransactionMode) {
         settings.protectsStatements = true;
     }
@@ -150,7 +152,8 @@ base::Result<Json> poolerDeployment(const ScalableApp& app, const api::Pooler& p
         {"strategy",
          {{"type", "RollingUpdate"}, {"rollingUpdate", {{"maxUnavailable", 0}, {"maxSurge", 1}}}}},
         {"template", std::move(*pod)}};
-    // A restart closes the clients' connections, so an operator upgrade must not cause one.
+    // A restart closes the clients' connections, so an operator upgrade must not cause one. The pod
+    // template is therefore replaced only when one of these inputs changes.
     Json inputs = templateInputs("", pooler.resources,
                                  withPlacementOf(pooler.overrides, app.database->overrides));
     inputs["settings"] = {pooler.mode, pooler.maxClientConnections, pooler.poolSize,
@@ -159,8 +162,8 @@ base::Result<Json> poolerDeployment(const ScalableApp& app, const api::Pooler& p
     if (api::hasRegions(app.geo)) {
         inputs["regions"] = true;
     }
-    // The next two inputs are in the hash that running poolers have recorded, so removing one would
-    // restart them.
+    // Keep the next two inputs. Running poolers have recorded a hash that includes them, so
+    // removing one would restart those poolers.
     if (hasShardsInTwoRegions(app)) {
         inputs["shardsInTwoRegions"] = true;
     }
@@ -170,7 +173,8 @@ base::Result<Json> poolerDeployment(const ScalableApp& app, const api::Pooler& p
     }
     addExporterInput(app, inputs);
     addDeclaredInputs(app, api::kPoolerPods, inputs);
-    // A pooler runs the members' bundle, so it has a release's fixes only after they do.
+    // The last argument records which operator version's programs the pods run. Poolers use the
+    // same image as the database's pods, so this may be an older version than the current one.
     return withKeptTemplate(std::move(out), running, inputs,
                             bundleRelease(clusterOf(app), observed));
 }

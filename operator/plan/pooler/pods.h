@@ -8,9 +8,9 @@
 
 namespace plan {
 
-// Whether the pooler has run in `Transaction` mode since that was the default, and so keeps it. The
-// spec cannot show this, because a tool that replaces the resource or takes over its fields drops
-// the default that the API server had stored.
+// Whether the pooler still runs in `Transaction` mode from the time when that was the default. The
+// API server wrote that old default into the spec, but it can vanish there, for example through
+// `kubectl replace`. The mode is therefore read from the running Deployment.
 bool keepsTransactionMode(const api::ScalableApp& app, const Observed& observed);
 
 // Returns the spec's pooler, with `Transaction` as the default mode if keepsTransactionMode() is

@@ -59,8 +59,8 @@ Json serviceOf(const ScalableApp& app) {
     return out;
 }
 
-// Returns the headless Service of the pooler's pods. It includes unready pods, because a
-// terminating pod may still have queries to cancel.
+// Returns the headless Service through which pooler pods forward query cancellations to each other.
+// It includes unready pods, because a terminating pod may still run queries.
 Json peersServiceOf(const ScalableApp& app) {
     Json out = childOf(app, "v1", "Service", poolerPeersName(app), kPoolerTier);
     out["spec"] = serviceOf(app)["spec"];
@@ -71,9 +71,10 @@ Json peersServiceOf(const ScalableApp& app) {
     return out;
 }
 
-// Returns the purpose from which the pooler's password is derived. A new pooler has its own,
-// because one added after `rotate` must not accept the database's first password. A running pooler
-// without the annotation keeps the database's, so that a deleted Secret comes back unchanged.
+// Returns the "purpose", a text from which the pooler's password is derived. A new pooler has its
+// own. If it shared the database's, it would still accept the database's old password after the
+// command `rotate`. An older pooler, whose Deployment (`running`) lacks kPurposeAnnotation, keeps
+// the database's purpose, so that a recreated Secret has the same password.
 std::string passwordPurpose(const Json* running) {
     return running == nullptr || annotationOf(*running, kPurposeAnnotation) == kPoolerTier
                ? kPoolerTier
@@ -124,15 +125,16 @@ TierState poolerState(const ScalableApp& app, const Observed& observed) {
     TierState out;
     out.serving = ready > 0;
     out.doing = unfinished(workload, replicas, ready, replicas);
-    // The application's pods get the pooler's address only when the status has recorded `bound`.
+    // The rollout is unfinished until `status.pooler.bound` is true, because only then do the
+    // application's pods get the pooler's address.
     if (out.doing.empty() && !poolerIsBound(app)) {
         out.doing = "RollingOut";
     }
     out.settled = out.doing.empty();
     out.progress = countOf(ready, replicas);
     out.cause = rootCause(workload);
-    // The pooler's readiness probe runs a query, so without a primary the database tier reports the
-    // cause.
+    // The pooler's readiness probe runs a query, and so fails without a primary. Report no failure
+    // for the pooler then, because the database tier reports the real problem.
     if (out.cause && (out.cause->starting || out.cause->reason == "NotReady") &&
         !primaryTags(clusterOf(app), observed)) {
         out.cause.reset();
@@ -158,9 +160,9 @@ TierState poolerState(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
-// Recovers from the web pods whether they are bound to the pooler. A lost status has no timeline
-// until the members answer again, so the database would count as new and be bound at once to a
-// pooler that may not be ready.
+// Restores `status.pooler.bound` (whether the web pods connect through the pooler) from the Secret
+// that they use. After a loss of the status, the database looks new until its pods respond. A new
+// database uses its pooler at once, so the web pods could otherwise move to an unready pooler.
 void recoverPooler(const ScalableApp& app, const Observed& observed, api::AppStatus& out) {
     if (!poolerWanted(app)) {
         return;

@@ -1,5 +1,5 @@
-// The pooler tier: PgBouncer between the application and its database. The database's members pause
-// it around planned changes (operator/patroni/pooler), so the operator only has to run it.
+// The pooler tier: PgBouncer between the application and its database. The operator only runs it.
+// The PostgreSQL pods themselves pause it around planned changes (operator/patroni/pooler).
 #pragma once
 
 #include "plan/database/bundle.h"
@@ -9,7 +9,7 @@ namespace plan {
 
 Tier poolerTier();
 
-// Returns the feature that tells the members which pooler pods to pause around a planned change.
+// Returns the database tier's hooks that tell its pods which poolers to pause for a planned change.
 DatabaseFeature poolerFeature();
 
 }  // namespace plan

@@ -33,8 +33,8 @@ class NamedAddresses {
             const auto value = variable.value.value_or("");
             addText(value);
             isDirect_ |= variable.name == "DATABASE_URL" && value.contains("DATABASE_DIRECT_URL");
-            // Variables such as Prisma's DIRECT_URL are ignored, because they are used in addition
-            // to DATABASE_URL.
+            // A variable such as Prisma's DIRECT_URL does not count as bypassing the pooler,
+            // because the application uses it in addition to DATABASE_URL.
             if (const auto& from = variable.secretKeyRef;
                 from && !variable.name.contains("DIRECT_") &&
                 (from->key == "host" || from->key.ends_with("uri"))) {
@@ -43,8 +43,8 @@ class NamedAddresses {
         }
     }
 
-    // Whether the process names only the direct address. A process that names no address is assumed
-    // to read DATABASE_URL.
+    // Whether the process refers only to the database's direct address. A process that refers to no
+    // address is assumed to use the pooler, through DATABASE_URL.
     bool bypassesPooler() const { return isDirect_ && !isPooled_; }
 
   private:

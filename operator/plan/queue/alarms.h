@@ -11,7 +11,7 @@ namespace plan {
 
 std::vector<PodRequest> alarmPolls(const api::ScalableApp& app, const Observed& observed);
 
-// Returns the cause for a memory or disk alarm, or nothing if no broker has reported one.
+// Returns the problem to report for a memory or disk alarm, or nothing if no broker has an alarm.
 std::optional<Cause> alarmOf(const Observed& observed);
 
 }  // namespace plan

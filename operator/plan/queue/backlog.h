@@ -1,4 +1,5 @@
-// The polls of the message brokers, for the queue tier and for workers that scale by a backlog.
+// The operator's periodic requests (polls) to the RabbitMQ brokers. They serve the queue tier, and
+// the workers that scale by a queue's backlog of messages.
 //
 // The backlog comes from the Prometheus metrics. They are cheap and need no login, and unlike the
 // management API they respond at once while another broker is down.
@@ -43,26 +44,25 @@ inline constexpr std::chrono::seconds kBrokerTurn{30};
 // node is not polled for long.
 const base::Json* brokerToPoll(const Observed& observed);
 
-// Returns a request to a broker's management API.
 PodRequest managementRequest(const base::Json& broker, const std::string& id,
                              const std::string& path);
 
 PodRequest managementCommand(const base::Json& broker, const char* method, const std::string& path,
                              const base::Json& body);
-// Returns a name escaped as one segment of a management API path.
 std::string pathSegment(const std::string& name);
 
-// Returns `polls` with an interval of 30 s, because the brokers' definitions rarely change and cost
-// CPU time to report. If the queues are `settled`, a reconcile reuses the poller's last responses.
+// Returns `polls` with an interval of 30 s, because queues, users and policies rarely change and
+// cost the brokers CPU time to list. `settled` means that no change is expected, so a reconcile
+// reuses the last responses instead of polling again.
 std::vector<PodRequest> managementPolls(std::vector<PodRequest> polls, bool settled);
 
 std::vector<PodRequest> backlogPolls(const Observed& observed, std::chrono::milliseconds every,
                                      const Digest& digest);
 
-// Returns a queue's backlog from one broker's response, or nothing if the broker is not its leader.
+// Returns a queue's backlog from a broker's response, or nothing if another broker leads the queue.
 std::optional<int64_t> backlogIn(const PodAnswer& answer, const std::string& queue);
 
-// Like backlogIn(), but without messages delivered to consumers, which `maxLength` does not count.
+// Like backlogIn(), but counts only undelivered messages, as the queue's `maxLength` does.
 std::optional<int64_t> waitingIn(const PodAnswer& answer, const std::string& queue);
 
 // Returns the free space on the responding broker's volume, or nothing if it is not measured yet.

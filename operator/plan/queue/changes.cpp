@@ -17,8 +17,8 @@ using base::textAt;
 
 namespace {
 
-// Returns all outdated brokers if none is ready and one has failed. No broker becomes ready alone,
-// so a corrected template has to reach all of them at once.
+// Returns the brokers with an outdated pod template if one of them has failed and no broker is
+// ready. A broker cannot become ready alone, so all must get the corrected template at once.
 std::vector<const Json*> stuckBrokers(const SetView& view, const Observed& observed) {
     if (!readyBrokers(observed).empty()) {
         return {};
@@ -31,7 +31,7 @@ std::vector<const Json*> stuckBrokers(const SetView& view, const Observed& obser
     return broken ? outdated : std::vector<const Json*>();
 }
 
-// `availableReplicas` counts a broker only after the StatefulSet's `minReadySeconds`.
+// Whether all brokers have been ready for at least the StatefulSet's `minReadySeconds`.
 bool areAllBrokersAvailable(const MemberSet& set, const SetView& view, const Observed& observed) {
     return view.statefulSet != nullptr && std::ssize(readyBrokers(observed)) >= set.size &&
            base::intAt(*view.statefulSet, "/status/availableReplicas").value_or(0) >= set.size;
@@ -42,8 +42,9 @@ int ordinalOfBroker(const Json& pod) {
     return textAt(pod, "/metadata/name").back() - '0';
 }
 
-// Returns whether the pod is the unready broker with the highest ordinal. Replacing only that one
-// keeps a broken template from reaching every broker that is unready for a moment.
+// Whether the pod is the unready broker with the highest ordinal. While the set is unhealthy, only
+// that broker is replaced. Otherwise, a broken pod template would spread to every broker that is
+// unready for a moment.
 bool isHighestUnready(const Json& pod, const MemberSet& set, const SetView& view) {
     const int ordinal = ordinalOfBroker(pod);
     const auto readyAbove = std::ranges::count_if(view.pods, [&](const Json* other) {

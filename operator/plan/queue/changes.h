@@ -8,13 +8,13 @@
 
 namespace plan {
 
-// Returns the outdated brokers to delete now: unready ones first, then the others from the highest
-// ordinal down, each only while all are available. A StatefulSet's own rolling update ignores the
-// lower ordinals, so it would break the quorum while the first broker is down.
+// Returns the outdated brokers to delete now. Unready brokers go first. Ready ones follow from the
+// highest ordinal down, and only while all brokers are available. A StatefulSet's own rolling
+// update would restart broker 2 even while broker 0 is down, and so break the quorum.
 std::vector<const base::Json*> brokersToReplace(const MemberSet& set, const SetView& view,
                                                 const Observed& observed);
 
-// Whether this PVC has the data of a cluster member.
+// Whether this PVC has the data of a broker that has joined the RabbitMQ cluster.
 bool hasMember(const base::Json& claim);
 
 // Annotates the PVCs of cluster members. While any PVC is annotated, a broker with an empty disk,

@@ -23,8 +23,8 @@ int64_t connectionsBelowAlarm(const api::Queue& queue) {
     return brokerMemoryMiB(queue.resources) * kPerMiB;
 }
 
-// Returns whether the last status had a memory alarm. Connections can cause the alarm, so the
-// warning about them must continue during it.
+// Whether the last status reported a memory alarm. Too many connections can cause the alarm, so the
+// connection count is still polled while the alarm lasts.
 bool hadMemoryAlarm(const api::ScalableApp& app) {
     const auto* before = api::findCondition(app.status.conditions, kQueueCondition);
     return before != nullptr && before->reason == "MemoryAlarm";
@@ -50,9 +50,8 @@ int64_t roomOfAllBrokers(const api::Queue& queue) {
     return queue.replicas * std::min(brokerConnectionLimit(queue), connectionsBelowAlarm(queue));
 }
 
-// An idle connection with one channel costs the pod about 85 KiB in RabbitMQ 4.3. The result is
-// below the number at which the broker is killed, and above the number at which it blocks
-// publishers.
+// Returns how many connections a broker can hold without being OOM-killed. That many may still
+// raise RabbitMQ's memory alarm. An idle connection with one channel costs about 85 KiB in 4.3.
 int64_t safeBrokerConnections(const api::Queue& queue) {
     constexpr int64_t kBaseMiB = 128;
     constexpr int64_t kPerMiB = 9;

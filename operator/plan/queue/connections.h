@@ -8,8 +8,9 @@
 
 namespace plan {
 
-// Returns `connection_max` from `queue.parameters`, or otherwise the limit that open files allow.
-// The parameter has no default, which could refuse clients that an existing application depends on.
+// Returns `connection_max` from `queue.parameters`, or otherwise the most connections that the
+// open-file limit allows. The operator sets no lower default, because that could lock out an
+// existing application's clients.
 int64_t brokerConnectionLimit(const api::Queue& queue);
 
 // Returns how many connections all brokers together take before they refuse clients or block

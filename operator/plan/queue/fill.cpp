@@ -22,10 +22,10 @@ struct QueueRoom {
     std::string message;
 };
 
-// Returns how many waiting messages fit in a broker's memory. The memory in use is no measure,
-// because it rises and falls with the WAL. A quorum queue's index needs about 1 MiB for 30,000
-// messages. Garbage collection can double that, and an idle broker already needs over half of its
-// watermark.
+// Estimates how many waiting messages fit in a broker's memory. A quorum queue's index needs about
+// 1 MiB for 30,000 messages. The index may use only 1/16 of the memory: garbage collection can
+// double its size, and an idle broker is already over halfway to its memory alarm. The broker's
+// measured memory use cannot replace this estimate, as it varies with RabbitMQ's write-ahead log.
 int64_t messagesInBrokerMemory(const api::Queue& queue) {
     constexpr int64_t kMessagesPerMiB = 30'000;
     constexpr int64_t kShareOfMemory = 16;
@@ -80,8 +80,8 @@ std::optional<int64_t> percentOfQueue(const PodAnswer& answer, const QueueRoom& 
     return total ? std::optional(percentUsed(*total, room.messages)) : std::nullopt;
 }
 
-// Returns how much a volume holds before the disk alarm, or 0 if no PVC is bound. A broker reports
-// only its free space, so the size of the smallest PVC is used.
+// Returns how much data a broker can store before RabbitMQ's disk alarm, or 0 if no PVC is bound. A
+// broker does not report the size of its disk, so the size of the smallest PVC is used.
 int64_t brokerDiskRoomMiB(const api::ScalableApp& app, const Observed& observed) {
     std::optional<int64_t> smallest;
     for (const auto* claim : observeSet(brokerSet(app), observed).claims) {

@@ -1,5 +1,5 @@
-// The warnings that a queue or a broker's volume is almost full, which come before publishers are
-// refused or blocked. Both use the responses to the backlog polls.
+// Warns that a queue or a broker's volume is almost full, before RabbitMQ refuses or blocks
+// publishers. The numbers come from the operator's polls of the queue lengths (backlog.h).
 #pragma once
 
 #include <vector>

@@ -16,7 +16,7 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-// The port of rabbitmqctl, to which the other brokers send their parts of a listing.
+// The port on which rabbitmqctl receives the other brokers' replies, as when it lists queues.
 constexpr int64_t kCliPort = 35672;
 
 Json portOf(const char* name, int64_t number) {

@@ -9,8 +9,8 @@ namespace plan {
 
 base::Json clientService(const api::ScalableApp& app);
 
-// Returns one broker's Service. It includes the unready pod, because brokers have to reach each
-// other to become ready.
+// Returns one broker's Service. It routes to the pod even while the pod is unready, because brokers
+// have to reach each other to become ready.
 base::Json brokerService(const api::ScalableApp& app, int64_t number);
 
 // Adds the brokers' Secrets that may not exist yet.

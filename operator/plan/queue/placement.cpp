@@ -20,17 +20,17 @@ using base::textAt;
 constexpr const char* kUncountedLabel = "scalableapp.dev/spread-relaxed";
 constexpr const char* kUncountedPath = "/metadata/labels/scalableapp.dev~1spread-relaxed";
 
-// Returns the constraints that spread brokers over zones and nodes. Brokers in one place fail
-// together, and their volumes keep them there, so a broker rather stays pending. Tainted nodes do
-// not count.
+// Returns the constraints that spread brokers over zones and nodes, ignoring tainted nodes. A
+// Pending broker is better than two on one node or in one zone. Those two would fail together, and
+// their volumes would keep them from moving apart later.
 Json brokerSpreadConstraints(const ScalableApp& app) {
     auto out = Json::array();
     const Json counted{{"matchLabels", selectorFor(app, kQueueTier)},
                        {"matchExpressions",
                         Json::array({{{"key", kUncountedLabel}, {"operator", "DoesNotExist"}}})}};
     for (const char* domain : {kZoneDomain, kNodeDomain}) {
-        // The zone constraint is hard only with `zones`, because it rules out nodes without a zone
-        // label, and many clusters have none.
+        // The zone constraint is hard only if the spec lists `zones`. A hard one rules out nodes
+        // without a zone label, and many clusters have no such labels.
         bool hard = domain == std::string(kNodeDomain) || !app.zones.empty();
         out.push_back({{"maxSkew", 1},
                        {"topologyKey", domain},
@@ -41,8 +41,8 @@ Json brokerSpreadConstraints(const ScalableApp& app) {
     return out;
 }
 
-// Returns an affinity that prefers the spec's zones. It is not a requirement, because a volume
-// stays in its zone when the zone is removed from the spec.
+// Returns an affinity that prefers the spec's zones. It does not require them: if a zone is removed
+// from the spec, a broker whose volume is in that zone must still be able to run there.
 Json inNamedZones(const ScalableApp& app) {
     auto names = Json::array();
     for (const auto& zone : app.zones) {

@@ -10,9 +10,10 @@ namespace plan {
 // Adds spread constraints and zone affinity to the spec of a broker's pod.
 void placeBroker(const api::ScalableApp& app, base::Json& podSpec);
 
-// Returns patches that exclude the running brokers from the spread constraints, without a restart,
-// if those constraints keep a broker from its volume. Brokers that once had to share a node or zone
-// violate the constraints after the cluster has grown, so a restarted broker would fit nowhere.
+// Returns patches that label the running brokers so that the spread constraints ignore them, which
+// needs no restart. Returns none unless the constraints keep a broker from being scheduled where
+// its volume is. That happens if brokers once had to share a node or zone, and the Kubernetes
+// cluster has grown since.
 std::vector<Patch> relaxSpread(const Observed& observed);
 
 }  // namespace plan

@@ -25,10 +25,10 @@ using base::Json;
 
 constexpr const char* kContainer = "rabbitmq";
 constexpr int64_t kBrokerUser = 999;  // the user "rabbitmq" in the image
-// The grace period covers stop.sh, which waits up to 60 s and takes up to 40 s to hand over.
+// Long enough for stop.sh, which waits up to 60 s for a quorum and drains the broker in up to 40 s.
 constexpr int64_t kBrokerGraceSeconds = 120;
 
-// The annotations of the pod template that hold the scripts of this folder.
+// The pod annotations that carry the brokers' shell scripts, which are mounted as files.
 constexpr const char* kStartAnnotation = "scalableapp.dev/start.sh";
 constexpr const char* kStopAnnotation = "scalableapp.dev/stop.sh";
 constexpr const char* kAskAnnotation = "scalableapp.dev/ask.sh";
@@ -128,7 +128,7 @@ bool brokersUseIpv6(const ScalableApp& app, const Observed& observed) {
     return family.empty() ? app.platform.ipv6 : family == "IPv6";
 }
 
-// Enables IPv6 with variables of the container, because hooks and `kubectl exec` run Erlang too.
+// Enables IPv6 through the container's environment, so that hooks and `kubectl exec` get it too.
 void useIpv6InErlang(Json& container) {
     container["env"].push_back({{"name", "ERL_AFLAGS"}, {"value", "-proto_dist inet6_tcp"}});
     container["env"].push_back({{"name", "ERL_INETRC"}, {"value", "/etc/rabbitmq/ipv6.inetrc"}});

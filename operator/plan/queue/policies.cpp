@@ -14,8 +14,8 @@ using api::ScalableApp;
 using base::Json;
 
 constexpr Series kConsumerTimeoutByPolicy{3, 12};
-// The first RabbitMQ series in which a quorum queue drops a message after 20 redeliveries by
-// default. Earlier series refuse the value for "unlimited".
+// From this RabbitMQ version on, a quorum queue by default drops a message after 20 redeliveries.
+// `delivery-limit: -1` turns that off, but earlier versions reject this value.
 constexpr Series kDefaultDeliveryLimit{4, 0};
 constexpr Series kDisconnectedTimeout{4, 3};
 
@@ -35,7 +35,7 @@ Json policyOf(const std::string& name, Json definition) {
             {"definition", std::move(definition)}};
 }
 
-// Returns the keys that every policy of the operator repeats, as only one policy applies to a
+// Returns the settings that every policy repeats, because RabbitMQ applies only one policy per
 // queue.
 Json commonKeys(Series series) {
     Json out = Json::object();
@@ -71,8 +71,8 @@ Json limitsOf(const ScalableApp& app, const api::MessageQueue& queue, Series ser
     if (queue.messageTTLSeconds > 0) {
         out["message-ttl"] = queue.messageTTLSeconds * 1000;
     }
-    // The timeout covers two jobs, because it starts at delivery, and a prefetched message first
-    // waits for the job before it.
+    // RabbitMQ's consumer timeout counts from a message's delivery. A prefetched message first
+    // waits for the previous job and then runs its own, so the timeout is twice the longest job.
     int64_t timeout = 2 * longestJobSeconds(app, queue) * 1000;
     if (series >= kConsumerTimeoutByPolicy && timeout > consumerTimeoutMilliseconds(*app.queue)) {
         out["consumer-timeout"] = timeout;
@@ -88,8 +88,8 @@ std::vector<QueuePair> wantedQueues(const ScalableApp& app, Series series) {
     std::map<std::string, const api::MessageQueue*> firstByName;
     for (const auto& entry : app.queue->queues) {
         auto name = nameInBroker(entry);
-        // During a rollout, a renamed entry and its former entry share one queue. The first entry
-        // sets the limits.
+        // During a rollout that renames an item of `queue.queues`, the old and the new item can
+        // refer to the same RabbitMQ queue. The first item sets the limits.
         const auto& queue = *firstByName.emplace(name, &entry).first->second;
         auto dead = deadLettersOf(queue);
         out.push_back({.queue = {name, policyOf(name, limitsOf(app, queue, series))},

@@ -22,18 +22,18 @@ struct QueuePair {
 
 std::vector<QueuePair> wantedQueues(const api::ScalableApp& app, Series series);
 
-// The name of the policy for quorum queues that the application declares itself. The space keeps
-// the name distinct from every queue's name.
+// The name of the policy for quorum queues that the application creates itself. Other policies are
+// named after their queues, and the space in this name prevents a collision.
 inline constexpr const char* kFallbackPolicy = "scalableapp defaults";
-// Returns the policy named kFallbackPolicy, or null if this RabbitMQ series needs none.
+// Returns the policy named kFallbackPolicy, or null if this RabbitMQ version needs none.
 base::Json fallbackPolicy(Series series);
 
-// Returns an equivalent pattern, by adding or removing parentheses. RabbitMQ applies a policy to
-// its queues only when the policy changes, so such a change reaches a queue that has missed it.
+// Returns an equivalent regex, with parentheses added or removed. RabbitMQ reapplies a policy only
+// when it changes, so this edit makes a policy reach a queue on which it did not take effect.
 std::string respelled(const std::string& pattern);
 
-// Returns a warning about the first worker whose `maxProcessingSeconds` this RabbitMQ series cannot
-// honor, or an empty string.
+// Returns a warning about the first worker whose `maxProcessingSeconds` this RabbitMQ version
+// cannot honor, or an empty string.
 std::string consumerTimeoutWarning(const api::ScalableApp& app, Series series);
 
 }  // namespace plan

@@ -1,4 +1,4 @@
-// The brokers as a replicated set, and the names of their objects.
+// Describes the RabbitMQ brokers as a MemberSet, and names their Kubernetes objects.
 #pragma once
 
 #include <cstdint>
@@ -10,10 +10,10 @@ namespace plan {
 
 inline constexpr int64_t kAmqpPort = 5672;
 
-// An annotation of a PVC that has the data of a cluster member.
+// The annotation that marks a PVC whose broker has joined the RabbitMQ cluster.
 inline constexpr const char* kMemberAnnotation = "scalableapp.dev/queue-member";
 
-// An annotation of the first broker's pod that allows it to create a new cluster.
+// An annotation on the first broker's pod that lets this broker create a new RabbitMQ cluster.
 inline constexpr const char* kMayFoundAnnotation = "scalableapp.dev/may-found";
 
 MemberSet brokerSet(const api::ScalableApp& app);
@@ -21,7 +21,6 @@ MemberSet brokerSet(const api::ScalableApp& app);
 // Returns the name of a broker's pod and of its Service.
 std::string brokerAt(const api::ScalableApp& app, int64_t number);
 
-// Returns the name of the StatefulSet.
 std::string brokerName(const api::ScalableApp& app);
 
 // Returns the name of the clients' Service and of their binding Secret.

@@ -15,7 +15,8 @@ namespace plan {
 inline constexpr int64_t kLeastBrokerMiB = 256;
 inline constexpr int64_t kAdvisedBrokerMiB = 512;
 
-// How long RabbitMQ 4.3 keeps messages for the consumers of a lost broker; its default is 60 s.
+// How long RabbitMQ 4.3 waits before it redelivers the messages that consumers on a lost broker had
+// not acknowledged. Its default is 60 s.
 inline constexpr int64_t kDisconnectedMilliseconds = 5000;
 
 // Returns a broker's memory limit.
@@ -29,8 +30,8 @@ base::Json brokerResources(const api::Resources& given);
 // Returns the content of rabbitmq.conf.
 std::string brokerSettings(const api::ScalableApp& app);
 
-// Returns the settings of the Erlang runtime, and those that rabbitmq.conf lacks in some supported
-// release. A broker ignores an unknown setting here, whereas an unknown key in the file stops it.
+// Returns the Erlang runtime's arguments. They include the settings that only some RabbitMQ
+// versions know. A broker ignores an unknown setting here, but fails on one in rabbitmq.conf.
 std::string erlangArguments(const api::Queue& queue);
 
 // How long a consumer may keep a message unacknowledged, unless the queue's policy says otherwise.

@@ -7,9 +7,8 @@ namespace plan {
 
 TierState queueState(const api::ScalableApp& app, const Observed& observed);
 
-// Returns the digest of a broker's backlog report, whose change causes a reconcile. It has the
-// queues that the broker leads, their rounded counts, and whether a queue or the volume is almost
-// full.
+// Returns a function that summarizes the backlog that a broker reports: the rounded queue lengths,
+// and whether a queue or the volume is almost full. A changed summary causes a reconcile.
 Digest backlogDigest(const api::ScalableApp& app, const Observed& observed);
 
 }  // namespace plan

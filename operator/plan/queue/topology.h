@@ -1,13 +1,13 @@
-// The objects that the operator declares in RabbitMQ: the application's user, and for each queue of
-// the spec a quorum queue, a dead-letter queue and the policy that links them.
+// The objects that the operator creates ("declares") in RabbitMQ: the application's user, and for
+// each queue of the spec a quorum queue, a dead-letter queue and the policy that links them.
 //
 // A message that is rejected, delivered too often or expired moves from `orders` to `orders.dead`,
-// and is removed only once it has arrived there. Limits are policies, so they change without a new
-// queue. Other objects in the brokers belong to the application and are left alone.
+// and leaves `orders` only once it has arrived. A queue's limits are set by policies, so they can
+// change without a new queue. The application's own objects in RabbitMQ are left alone.
 //
-// Each step waits until the brokers show the one before: policies, the dead-letter queue, the
-// queue, and last the application's permissions, so that the application cannot declare a queue
-// first. A queue counts as declared only when it reports its limits.
+// Each object is created once RabbitMQ lists the one before: policies, the dead-letter queue, the
+// queue, and last the application's permissions, so that the application cannot create a queue
+// first. A queue counts as declared only when RabbitMQ reports its limits.
 #pragma once
 
 #include <optional>
@@ -20,28 +20,28 @@ namespace plan {
 inline constexpr const char* kClientUser = "app";
 inline constexpr const char* kClientPurpose = "queue";
 
-// An annotation of the clients' Service that stores Topology::verified.
+// The annotation that stores `Topology::verified` on the Service that RabbitMQ's clients use.
 inline constexpr const char* kVerifiedAnnotation = "scalableapp.dev/queues-verified";
 
 struct Topology {
     bool known = false;  // whether a broker has responded
-    // The requests that declare missing settings and queues. Queues wait until all brokers are
-    // present, so that each broker gets a replica.
+    // The requests that create what is missing: `settings` for the user, permissions and policies,
+    // and `queues` for queues. Queues wait until all brokers are present, so each gets a replica.
     std::vector<PodRequest> settings;
     std::vector<PodRequest> queues;
-    // The requests that add missing replicas to queues. Such a queue works meanwhile.
+    // The requests that add missing replicas to queues. A queue also works before it has them all.
     std::vector<PodRequest> copies;
     // Whether every queue has reported the limits of the spec, now or earlier.
     bool inForce = false;
-    // A hash of the limits that all queues last reported. While a node is lost, the brokers report
-    // on queues too slowly, and the hash lets a release continue if it changes no queue.
+    // A hash of the queue limits that RabbitMQ last confirmed. If the spec has the same limits, a
+    // rollout need not wait for RabbitMQ to list the queues, which is too slow if a node is lost.
     std::string verified;
     std::optional<Cause> problem;  // a problem that only a user can solve
 
     bool complete() const { return inForce && settings.empty() && queues.empty() && !problem; }
 };
 
-// Returns whether the last status, for this generation of the spec, found everything declared.
+// Whether the last status found all users, policies and queues of the current spec in RabbitMQ.
 bool wasDeclared(const api::ScalableApp& app);
 
 std::vector<PodRequest> topologyPolls(const api::ScalableApp& app, const Observed& observed);

@@ -32,14 +32,14 @@ std::string versionOfBroker(const Observed& observed, const std::string& pod) {
     return overview ? textAt(*overview, "/rabbitmq_version") : "";
 }
 
-// Returns the series of a version such as "4.3.5" or "4.3-alpine", or nothing for "4" and "latest".
+// Returns MAJOR.MINOR of a version such as "4.3.5" or "4.3-alpine", or nothing for "4" or "latest".
 std::optional<Series> seriesOf(std::string_view version) {
     const auto numbers = versionIn(version);
     return numbers.size() < 2 ? std::nullopt : std::optional(Series{numbers[0], numbers[1]});
 }
 
-// Returns the series in the tag of a `rabbitmq` image. Other images' tags need not be RabbitMQ
-// versions.
+// Returns MAJOR.MINOR from the tag of a `rabbitmq` image, or nothing for another image, whose tag
+// need not be a RabbitMQ version.
 std::optional<Series> seriesOfImage(std::string_view image) {
     const auto tag = imageTagOf(image);
     return tag.program == "rabbitmq" ? seriesOf(tag.text) : std::nullopt;
@@ -54,8 +54,7 @@ const Json* volumeOf(const Observed& observed, const std::string& broker) {
     return nullptr;
 }
 
-// Returns the newest series that starts on data of the series `data`, or nothing if that is
-// unknown.
+// Returns the newest RabbitMQ version that can start on data from version `data`, if that is known.
 std::optional<Series> furthestFrom(Series data) {
     if (data < Series{3, 13}) {
         return Series{data.major, data.minor + 1};
@@ -92,8 +91,8 @@ std::set<Series> seriesOnVolumes(const Observed& observed) {
     return out;
 }
 
-// Returns what the user must do if the series `wanted` cannot start on the data, or an empty
-// string.
+// Returns what the user must do if RabbitMQ `wanted` cannot start on data from the versions in
+// `data`, or an empty string.
 std::string stepToSeries(const std::set<Series>& data, const Series& wanted) {
     const auto step = [](const Series& from, const Series& to) {
         return "it cannot start on the brokers' data, which is from RabbitMQ " + from.text() +
@@ -187,8 +186,8 @@ std::vector<PodRequest> versionPolls(const ScalableApp& app, const Observed& obs
     int64_t replicas = app.queue->replicas;
     bool rolledOut = set != nullptr && std::ssize(brokers) == replicas &&
                      base::intAt(*set, "/status/updatedReplicas") == replicas;
-    // Right after a rollout, no earlier response is reused, because the next upgrade may follow at
-    // once.
+    // Right after a rollout, query the brokers again instead of using their cached responses. The
+    // next upgrade may follow at once, and needs their current versions and feature flags.
     bool justRolledOut =
         rolledOut && base::intAt(*set, "/status/availableReplicas").value_or(replicas) < replicas;
     std::vector<PodRequest> out;
@@ -213,8 +212,9 @@ std::optional<Cause> upgradeAwaitsFlags(const ScalableApp& app, const Observed& 
     const auto image = textAt(*set, "/spec/template/spec/containers/0/image");
     const auto wanted = seriesOfImage(app.queue->image);
     const auto data = oldestSeries(app, observed);
-    // Only an upgrade waits. An image of the wanted series or a later one may be corrected even if
-    // no broker starts.
+    // Only an upgrade waits for all stable feature flags to be enabled. An upgrade is a version
+    // newer than both the data and the current image. Other image changes go ahead, so that a bad
+    // image can be fixed while no broker runs to report its flags.
     if (!wanted || !data || *wanted <= std::max(*data, seriesOfImage(image).value_or(*data))) {
         return std::nullopt;
     }

@@ -1,6 +1,6 @@
-// The RabbitMQ version that the brokers run, and the upgrade path from one series to the next. The
-// operator copies each broker's version to its PVC, so that the version stays known while the
-// broker is down or the tier is removed.
+// Tracks the brokers' RabbitMQ version and the upgrade path from one series (major.minor) to the
+// next. The operator copies each broker's version to its PVC, so that the version stays known while
+// the broker is down or the tier is removed.
 #pragma once
 
 #include <cstdint>
@@ -22,8 +22,8 @@ struct Series {
 // Returns the polls for the brokers' versions and feature flags.
 std::vector<PodRequest> versionPolls(const api::ScalableApp& app, const Observed& observed);
 
-// Returns the oldest series among the brokers, if known. During an upgrade, the operator may
-// declare only what that series supports.
+// Returns the oldest RabbitMQ version among the brokers, if known. During an upgrade, the operator
+// may use only the features of that version.
 std::optional<Series> oldestSeries(const api::ScalableApp& app, const Observed& observed);
 
 // Returns annotations for the PVCs whose broker reports another version than the recorded one.
@@ -33,17 +33,16 @@ std::vector<AnnotationPatch> versionAnnotations(const Observed& observed);
 // data.
 std::optional<Cause> upgradeProblem(const api::ScalableApp& app, const Observed& observed);
 
-// Returns the image to keep if the default image cannot start on the brokers' data, or is too new
-// for this operator to tell.
+// Returns the image that the brokers keep running if the operator's default image cannot start on
+// their data. They also keep it if the operator does not know that upgrade path.
 std::optional<KeptImage> keptBrokerImage(const api::ScalableApp& app, const Observed& observed);
 
-// Returns a cause while an upgrade waits for the brokers to confirm that every stable feature flag
-// is enabled. The cause's subject is the image that the brokers keep meanwhile.
+// Returns why an upgrade waits, if the brokers have yet to confirm that every stable feature flag
+// is enabled. `Cause::subject` is the image that the brokers keep meanwhile.
 std::optional<Cause> upgradeAwaitsFlags(const api::ScalableApp& app, const Observed& observed);
 
 // Returns the requests that enable the stable feature flags, once all brokers run the same version.
-// The next release starts only with those flags, and RabbitMQ does not enable them after an
-// upgrade.
+// The next RabbitMQ series refuses to start without them, and an upgrade does not enable them.
 std::vector<PodRequest> featureFlagCommands(const Observed& observed);
 
 }  // namespace plan

@@ -15,8 +15,8 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-// Returns a hash for each program. Jobs have none, because they run the image and the environment of
-// the web pods, and a run never overlaps the next.
+// Returns a hash of the settings of each program: the web pods, each worker and the migration. Jobs
+// need no hash: they use the web pods' image and environment, and a job's runs never overlap.
 Json programHashes(const ScalableApp& app) {
     auto out = Json::object();
     const auto settings = releaseSettings(app);
@@ -33,8 +33,9 @@ Json programHashes(const ScalableApp& app) {
     return out;
 }
 
-// Whether old and new programs must not run together. A worker that is only added or only dropped is no
-// conflict, but a worker that replaces another may be its next version.
+// Whether the programs of two releases (results of programHashes()) must not run together, as when
+// a program has changed. A worker that is only added or only dropped is no conflict. Adding one and
+// dropping another is a conflict, because it may be the same worker under a new name.
 bool programsConflict(const Json& before, const Json& after) {
     const auto lacksWorkerOf = [](const Json& one, const Json& other) {
         return std::ranges::any_of(other.items(), [&](const auto& program) {
@@ -72,7 +73,7 @@ bool interruptsServingRelease(const ScalableApp& spec, const Observed& observed)
     const auto* store = releaseStoreOf(observed);
     const auto text = store == nullptr ? "" : annotationOf(*store, kServingAnnotation);
     const auto hashes = store == nullptr ? "" : annotationOf(*store, kProgramsAnnotation);
-    // Parsing the stored spec is slow, and most applications never need it here.
+    // Return early if `Recreate` is not in use, because parsing the stored spec is slow.
     if (!spec.web.recreates && hashes.empty() && !text.contains(R"("rollout":"Recreate")") &&
         recreateRecordIn(observed).step < api::RecreateStep::StoppingWeb) {
         return false;

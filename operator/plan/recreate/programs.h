@@ -1,4 +1,5 @@
-// Decides whether a release changes the programs, so that `web.rollout: Recreate` must stop them.
+// Decides whether `web.rollout: Recreate` must stop the old pods before a release. That depends on
+// whether a "program" changes: the settings of the web pods, of a worker or of the migration.
 #pragma once
 
 #include <string>
@@ -8,18 +9,19 @@
 
 namespace plan {
 
-// The result of programsText(), on the release store in place of a spec that is too large to store.
+// The annotation that holds programsText() on the ControllerRevision that records the releases. It
+// is set in place of the serving release's spec if that spec is too large to store.
 inline constexpr const char* kProgramsAnnotation = "scalableapp.dev/programs";
 
-// Returns JSON with a hash of the program of the web pods, of each worker and of the migration.
+// Returns a JSON object with one hash for each program.
 std::string programsText(const api::ScalableApp& app);
 
-// Whether the change interrupts the application. `Recreate` in either spec counts, which covers a
-// rollback to a manifest without the field.
+// Whether a release from `before` to `after` must stop the old pods before the new ones start. It
+// is enough that one spec says `Recreate`, since a rollback's manifest may lack `web.rollout`.
 bool interruptsFor(const api::ScalableApp& before, const api::ScalableApp& after);
 
-// Like interruptsFor, for the stored serving release. Once the web pods are being stopped, any change
-// of the programs counts, whatever the two specs say.
+// Like interruptsFor(), with the stored spec of the serving release as `before`. Once the web pods
+// are being stopped, a change of the programs counts even if neither spec says `Recreate`.
 bool interruptsServingRelease(const api::ScalableApp& spec, const Observed& observed);
 
 }  // namespace plan

@@ -19,7 +19,8 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-// Returns a pull Job. It fits on a full node, and omits the volumes, which serving pods may hold.
+// Returns a Job that only pulls the container's image. It requests few resources, to fit on a full
+// node, and omits the volumes, which the serving pods may be using.
 Json pullJobOf(const ScalableApp& app, Json pod, const Json& container) {
     constexpr size_t kDigits = 10;
     Json puller{{"command", Json::array({kPullCommand})},
@@ -64,7 +65,7 @@ std::optional<Cause> addPullJobs(const ScalableApp& app, std::vector<Json>& jobs
         if (const auto& problem = wanted.problem ? wanted.problem : wanted.problemOfPart) {
             return problem;
         }
-        // The migration and jobs run the image of the web pods.
+        // The migration and jobs need no pull of their own, because they run the web pods' image.
         for (const auto& object : runsRelease(tier) ? wanted.objects : std::vector<Json>()) {
             for (const std::string list : {"containers", "initContainers"}) {
                 for (const auto& one : base::arrayAt(object, "/spec/template/spec/" + list)) {
@@ -78,7 +79,9 @@ std::optional<Cause> addPullJobs(const ScalableApp& app, std::vector<Json>& jobs
     return std::nullopt;
 }
 
-// Whether the missing command was tried. containerd then fails at the start, and CRI-O at creation.
+// Whether the container runtime has tried to start the pull Job's container, which proves that the
+// image is pulled. The container's command deliberately does not exist. containerd reports that
+// when it starts the container, and CRI-O when it creates the container.
 bool hasTriedToStart(const Json& pod, const std::string& container) {
     const auto* entry = api::containerStatusEntry(pod, container);
     if (entry == nullptr) {
@@ -110,7 +113,7 @@ ImagePulls pullImages(const ScalableApp& candidate, const Observed& observed) {
             out.awaitedImage = base::textAt(container, "/image");
             out.cause = fails ? cause : std::nullopt;
         }
-        // A Job that has ended without a result, as after an eviction, is removed and created again.
+        // A Job that ended without pulling, as after an eviction, is removed and created again.
         if (present == nullptr) {
             out.intents.objects.push_back(std::move(job));
         } else if (isPulled || !isFinished(*present)) {

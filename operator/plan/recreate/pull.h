@@ -1,6 +1,6 @@
-// Pulls the images of a release without running its programs. A Job for each image names a command that
-// does not exist, so the kubelet pulls the image, resolves the variables and checks the user, but
-// starts nothing. Results refer to the arguments.
+// Pulls the images of a release without running its programs. Each image gets a Job whose command
+// does not exist. The kubelet then pulls the image, resolves the environment variables and checks
+// the container's user, but starts nothing. Pointers returned here point into the arguments.
 #pragma once
 
 #include <optional>
@@ -15,7 +15,7 @@ inline constexpr const char* kPullCommand = "/scalableapp-pull-only";
 
 struct ImagePulls {
     TierIntents intents = {};
-    std::string awaitedImage = {};    // empty: no image is awaited
+    std::string awaitedImage = {};    // an image that is still being pulled, or empty
     std::optional<Cause> cause = {};  // why the pull is slow
 
     bool areDone() const { return !intents.problem && awaitedImage.empty(); }

@@ -1,5 +1,6 @@
-// The progress of a release with `web.rollout: Recreate`. It is an annotation of the release store,
-// so that neither a restart of the operator nor a lost status starts the previous release again.
+// The progress of a release with `web.rollout: Recreate`. It is kept on the ControllerRevision that
+// stores the releases, so that the stopped old release is not started again after an operator
+// restart or a loss of the status.
 #pragma once
 
 #include <cstdint>
@@ -14,16 +15,17 @@ namespace plan {
 
 struct RecreateRecord {
     std::optional<api::RecreateStep> step = {};
-    std::string programs = {};                    // the id of the programs whose images were pulled
-    std::string stoppedAt = {};                   // RFC 3339
-    bool hasRun = false;                          // whether a program has started since `stoppedAt`
-    std::map<std::string, int64_t> webPods = {};  // the count of each Deployment before the stop
+    std::string programs = {};                    // a hash of the new release's pod settings
+    std::string stoppedAt = {};                   // when the old pods had stopped (RFC 3339)
+    bool hasRun = false;                          // whether new code has run since `stoppedAt`
+    std::map<std::string, int64_t> webPods = {};  // each web Deployment's replicas before the stop
     bool operator==(const RecreateRecord&) const = default;
 };
 
 RecreateRecord recreateRecordIn(const Observed& observed);
 
-// Returns the patch that stores `record`, or nothing if the store already has it or does not exist yet.
+// Returns the patch that saves `record` on the releases' ControllerRevision, or nothing if that
+// object is missing or already has the record.
 std::optional<Patch> patchToRecord(const RecreateRecord& record, const Observed& observed);
 
 }  // namespace plan

@@ -39,7 +39,7 @@ void describePulls(const ImagePulls& pulls, const std::string& waitsFor, TierSta
                        ? "pulling " + pulls.awaitedImage + " before anything is stopped"
                    : waitsFor.empty() ? "the images are pulled"
                                       : "nothing is stopped yet: waiting for " + waitsFor;
-    // No event signals the end of a pod's grace period.
+    // Check again later, because no event signals that a pod's grace period has ended.
     out.requeueAfter = std::chrono::seconds(30);
 }
 
@@ -72,7 +72,8 @@ void describeStop(std::optional<RecreateStep> step, const Observed& observed, Ti
                                                            : "stopping the web pods";
     for (const auto* pod : pods) {
         out.progress += pod == pods.front() ? ": " + base::textAt(*pod, "/metadata/name") : "";
-        // Jobs have a timeout, and other pods a grace period. A person's shell may have neither.
+        // `progressDeadlineSeconds` need not limit this wait: Jobs have a timeout, and other pods a
+        // grace period. Only a pod of `kubectl scalableapp run` may have neither.
         out.hasOwnTimeout = out.hasOwnTimeout || tierOf(*pod) != api::kRunTier;
         describeOverduePod(*pod, observed.now, out);
     }

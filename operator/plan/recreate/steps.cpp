@@ -28,9 +28,9 @@ bool anyWebPodIsReady(const Observed& observed) {
     return !readyPodsOf(childrenOf(observed, kWebTier)).empty();
 }
 
-// Returns what must be ready before the stop, or an empty string. The interruption would last at least
-// as long as this wait. Without a ready web pod there is nothing to protect, and new load balancers
-// would never become ready.
+// Returns what a `Recreate` rollout must wait for before it stops the old pods, or "". Stopping
+// them earlier would only lengthen the outage. If no web pod is ready, most checks are skipped. The
+// site is down already, and a new load balancer would never become ready without a healthy web pod.
 std::string reasonNotToStop(const ScalableApp& app, const Observed& observed) {
     if (needsRefusedServer(app, observed)) {
         return "the refused data tier to be corrected";
@@ -68,7 +68,7 @@ bool anyContainerHasStarted(const Json& pod) {
     return false;
 }
 
-// Whether the new release created the pod. Finished pods of earlier migrations and jobs still exist.
+// Whether the pod runs the new release. Pods left over from an earlier migration or job do not.
 bool isOfNewRelease(const Json& pod, const RecreateRecord& record) {
     const auto tier = tierOf(pod);
     if (tier == kMigrationTier) {
@@ -108,7 +108,7 @@ void prepareStop(const ScalableApp& app, const Observed& observed, RecreateProgr
     if (anyWebPodIsReady(observed)) {
         out.next = {.step = RecreateStep::FinishingJobs, .programs = intentHash(programsText(app))};
     } else {
-        // The changes that a failed release has made to the data still count.
+        // Keep `out.next.hasRun`: it records that a failed release may have changed the data.
         beginToStopWeb(observed, out.next);
     }
 }
@@ -154,7 +154,7 @@ RecreateProgress recreateProgress(const ScalableApp& candidate, const Observed& 
         next.step = RecreateStep::Migrating;
         next.stoppedAt = next.hasRun ? next.stoppedAt : base::formatTime(observed.now);
     } else if (step == RecreateStep::Migrating) {
-        // The store must have the new release first, or the previous release would be planned again.
+        // Starting the pods before the new release is stored as serving would restart the old one.
         if (hasStopped && mayRollOut(candidate, observed) &&
             unfinishedMigration(observed) == nullptr &&
             !interruptsServingRelease(candidate, observed)) {

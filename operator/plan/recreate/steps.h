@@ -11,14 +11,15 @@
 
 namespace plan {
 
-// Sets `recreateStep` and `awaitsStop`. Tiers act only on a step that is stored.
+// Sets `hold.recreateStep` and `hold.awaitsStop`, which tell the tiers what to do. They come from
+// the rollout's saved progress, so that no tier acts on a step before it has been saved.
 void followRecreateRecord(const api::ScalableApp& spec, const Observed& observed,
                           api::ScalableApp::Hold& hold);
 
 struct RecreateProgress {
     RecreateRecord next = {};
-    std::optional<ImagePulls> pulls = {};  // set until the operator begins to stop the programs
-    std::string waitsFor = {};             // what the stop waits for besides the images
+    std::optional<ImagePulls> pulls = {};  // image pulls, which precede stopping the old pods
+    std::string waitsFor = {};             // what else must be ready before the old pods stop
 };
 
 RecreateProgress recreateProgress(const api::ScalableApp& candidate, const Observed& observed);

@@ -31,7 +31,8 @@ bool hasStoppedSince(RecreateStep first, std::optional<RecreateStep> step) {
 
 bool isStoppedAt(std::optional<RecreateStep> step, const Json& object) {
     const auto tier = tierOf(object);
-    // A later `run` pod is a person's response to a failed migration, and must not prolong the outage.
+    // A Recreate rollout waits for the pods of `kubectl scalableapp run` only until the migration
+    // begins. A later one may be repairing a failed migration, and must not prolong the outage.
     if (tier == api::kRunTier) {
         return step >= RecreateStep::FinishingJobs && step < RecreateStep::Migrating;
     }
@@ -66,7 +67,8 @@ bool setsReplicas(const Patch& patch) {
     });
 }
 
-// Restores the earlier pod count, because visitors return at once and the autoscaler would start low.
+// Restores the number of web pods from before the Recreate rollout stopped them. The full traffic
+// returns at once, and the autoscaler would start with too few pods for it.
 void restoreWebPods(const ScalableApp& app, const Observed& observed, TierIntents& intents) {
     const auto before = recreateRecordIn(observed).webPods;
     for (auto& scale : intents.scales) {
@@ -156,10 +158,11 @@ void withholdStarts(const Tier& tier, const ScalableApp& app, const Observed& ob
         const auto* present = findChild(observed, kind, name);
         if (isStoppedAt(step, object)) {
             withheld.insert(name);
-            // A new Deployment starts with one pod. KEDA would undo a count of zero.
+            // This workload must stay stopped. Do not create it, as a new Deployment starts a pod.
+            // Do not update it if an external scaler such as KEDA would then scale it up.
             return present == nullptr || isScaledByItsOwner(app, object);
         }
-        // A count must not reach a Deployment whose new template was refused.
+        // Keep zero replicas until the new template is applied, or the old release would restart.
         if (step == RecreateStep::Starting && runsRelease(tier) && present != nullptr &&
             countAt(present, "/spec/replicas") == 0 &&
             annotationOf(*present, kHashAnnotation) != intentHash(object)) {

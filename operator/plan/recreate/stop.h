@@ -1,4 +1,5 @@
-// Applies the steps of `web.rollout: Recreate` to the other tiers. Results refer to the arguments.
+// Stops and restarts the web, worker and job pods for `web.rollout: Recreate`, which ends the old
+// release before the new one starts. Returned pointers point into the arguments.
 #pragma once
 
 #include <optional>
@@ -22,20 +23,21 @@ bool isInterrupted(const api::ScalableApp& app, const Observed& observed);
 // the page only after its own health check of a new pod, which can come seconds after the kubelet's.
 std::string balancerWithInterruptionPage(const Observed& observed);
 
-// Returns the pods of the programs that `step` stops, and the objects that may still start such a pod.
-// A pod on a lost node counts until it is deleted, because its process may still run.
+// Returns the pods that `step` has to stop, and the workloads, such as Deployments, that may still
+// start such a pod. A pod on a lost node is included until it is deleted, as it may still run.
 std::vector<const base::Json*> stillRunning(std::optional<api::RecreateStep> step,
                                             const Observed& observed);
 
-// Scales the Deployments of the stopped programs to zero, including those that no tier plans any more,
-// and deletes the runs of jobs that cannot start.
+// Stops what the current `Recreate` step has to stop. It scales those Deployments to zero, even
+// ones that the spec no longer has, and deletes those Jobs whose pods cannot start.
 void stopPrograms(const api::ScalableApp& app, const Observed& observed, TierIntents& out);
 
-// Postpones the removal of workloads. The operator finds pods through their owners, so it would
-// overlook the running pods of a deleted workload.
+// During `Recreate`, makes the removal of a workload wait for its pods to end. The operator finds
+// pods through their owners, so it would overlook the running pods of a deleted workload.
 void keepPodsInSight(const api::ScalableApp& app, std::vector<Removal>& removals);
 
-// Removes from another tier's intents everything that would start a pod too early.
+// Edits the planned changes (`intents`) of `tier` so that they restart no pod that `Recreate` has
+// stopped, until the rollout starts the new release.
 void withholdStarts(const Tier& tier, const api::ScalableApp& app, const Observed& observed,
                     TierIntents& intents);
 

@@ -30,9 +30,9 @@ bool hasNewProgram(const api::ScalableApp& app, const Observed& observed) {
     return stored ? programId(*stored) != programId(app) : liveWebDeployments(observed).empty();
 }
 
-// Whether two items of a container's list are equal. differs() overlooks a field that only the running
-// item has, such as a removed `prefix`, `value` or `valueFrom`. The API server adds defaults only below
-// these fields.
+// Whether two items of a container's list, such as `env`, are equal. differs() ignores fields that
+// only `found` has, because they may be API server defaults. An item's top-level fields have no
+// defaults, though. So if only `found` has `value`, for example, the user has removed it.
 bool isSameItem(const Json& asked, const Json& found) {
     for (auto field = found.begin(); found.is_object() && field != found.end(); ++field) {
         if (!asked.contains(field.key())) {
@@ -64,8 +64,8 @@ bool hasProgramOfSpec(const api::ScalableApp& app, const Json& deployment) {
     return wanted && running != nullptr && startsSameProgram(*wanted, *running);
 }
 
-// Returns the frozen fields of the digest, which every release id has. Deployments and `status.canary`
-// store ids, so any change here would make the serving release look new.
+// Returns the fields that every release id is hashed from. Do not change them: the id would no
+// longer match those in Deployments and `status.canary`, and the serving release would look new.
 Json firstDigestContent(const api::ScalableApp& app) {
     return {{"image", app.web.image},
             {"command", app.web.command},
@@ -106,8 +106,10 @@ std::vector<const Json*> liveWebDeployments(const Observed& observed) {
     return out;
 }
 
-// The annotation ignores variables that the operator adds for bindings. The template covers a
-// Deployment from before `web.canary` was set.
+// Whether the Deployment runs the release that the spec asks for. Either of two matches is enough.
+// The release id still matches after the operator has added variables such as DATABASE_URL to the
+// pod template. The template is compared too, because a Deployment has an id only if `web.canary`
+// is set.
 bool runsRequestedRelease(const api::ScalableApp& app, const Json& webDeployment) {
     return annotationOf(webDeployment, kReleaseIdAnnotation) == canaryReleaseId(app) ||
            hasProgramOfSpec(app, webDeployment);

@@ -1,4 +1,4 @@
-// The id of a release and the state of its canary test, for the other tiers.
+// Identifies a release and reports the state of its canary test. Other tiers' plans depend on both.
 #pragma once
 
 #include <string>
@@ -12,14 +12,14 @@ namespace plan {
 
 inline constexpr const char* kCanaryTier = "canary";
 
-// The release's id, on the canary's pods and, with `web.canary`, on the web Deployments.
+// The release id annotation. Canary pods have it. Web Deployments have it if `web.canary` is set.
 inline constexpr const char* kReleaseIdAnnotation = "scalableapp.dev/release-id";
 
 // Edges set this header on requests that belong to no single visitor: cache fills and health checks.
 inline constexpr const char* kSharedRequestHeader = "X-Edge-Shared";
 
 inline constexpr const char* kReleaseWithdrawn = "ReleaseWithdrawn";
-// Reasons of `Ready` for which `progressDeadlineSeconds` does not run.
+// While `Ready` has one of these reasons, `progressDeadlineSeconds` does not apply.
 inline constexpr const char* kTestingRelease = "TestingRelease";
 inline constexpr const char* kAwaitingPromotion = "AwaitingPromotion";
 
@@ -34,24 +34,27 @@ std::vector<const base::Json*> liveWebDeployments(const Observed& observed);
 
 bool runsRequestedRelease(const api::ScalableApp& app, const base::Json& webDeployment);
 
-// Whether no web Deployment runs the spec's release. Without any Deployment, the stored release counts.
-// In a standby region, the first release is new too.
+// Whether no web Deployment runs the spec's release yet. Without web Deployments, it returns
+// whether the spec's release differs from the stored release that served last. If none is stored
+// either, it returns true only in a standby region.
 bool isNewRelease(const api::ScalableApp& app, const Observed& observed);
 
-// Whether the release is new, and the status does not yet record that it was accepted.
+// Whether the spec's release is new and still has to be accepted by its canary test.
 bool heldByCanary(const api::ScalableApp& app, const Observed& observed);
 
-// Returns the verdicts that the database passes to the other region's `status.geo.peerReleases`.
+// Returns this region's canary results as text. The database carries the text to the other region,
+// where it appears as `status.geo.peerReleases`.
 std::string verdictsForOtherRegion(const api::ScalableApp& app, const Observed& observed);
 
 enum class RegionVerdict : char { Accepted = '+', Withdrawn = '-', Undecided = '?' };
 
-// Returns the other region's verdict on the spec's release. The regions may have different
-// environments, so the verdict on a new image, command or arguments counts whatever its environment
-// was.
+// Returns the other region's canary result for the spec's release. The result is looked up by
+// release ID, but the IDs differ if the regions have different environment variables. As a
+// fallback, a release with a new image, command or arguments is looked up by those three fields.
 RegionVerdict verdictOfOtherRegion(const api::ScalableApp& app, const Observed& observed);
 
-// Whether the canary has visitors. They may return at any moment, so the web tier must not shrink.
+// Whether the canary gets visitors. The web tier must not shrink meanwhile, because those visitors
+// return to it at once if the canary is withdrawn.
 bool canaryTakesVisitors(const api::ScalableApp& app);
 
 }  // namespace plan

@@ -26,13 +26,14 @@ using api::ReleaseOutcome;
 using api::ScalableApp;
 using base::Json;
 
-// The limits of the CRD. The writer of the status would drop the newest releases instead.
+// The CRD's size limits for the status's lists of releases and changes. This file shortens the
+// lists itself. The code that writes the status would drop their ends, the newest releases.
 constexpr size_t kListedReleases = 10;
 constexpr size_t kListedChanges = 16;
 
 struct ReleaseRecord {
     std::vector<RecordedRelease> releases;  // the last one is the spec's release
-    bool stored = false;                    // whether the store already has the last release
+    bool stored = false;                    // whether the last release is already saved
 };
 
 bool isSameRelease(const Json& one, const Json& other) {
@@ -57,11 +58,11 @@ ReleaseRecord currentRecord(const ScalableApp& app, const Observed& observed) {
     auto releases = storedReleases(observed);
     auto settings = settingsWithFacts(app, observed);
     if (!releases.empty() && isSameRelease(releases.back().settings, settings)) {
-        // This also completes a short record (`hasAllSettings`) under its number.
+        // Overwriting also fills in the settings that operator version 0.3 did not record.
         releases.back().settings = std::move(settings);
         return {.releases = std::move(releases), .stored = true};
     }
-    // Without a record, the last number stays. Otherwise it would rise with every unapplied plan.
+    // If no release is saved yet, reuse the status's last number, or each reconcile would raise it.
     const auto& history = app.status.web->releases;
     const int64_t first = history.empty() ? 1 : history.back().number;
     releases.push_back({.number = releases.empty() ? first : releases.back().number + 1,
@@ -85,7 +86,8 @@ ReleaseEntry describedRelease(const ScalableApp& app, const std::vector<Recorded
         changes.back() = std::format("and {} more", more);
     }
     const auto same = std::find_if(releases.rbegin() + 1, releases.rend(), [&](const auto& one) {
-        // An incomplete record can match both releases, and then does not count as a rollback.
+        // `one` may have been saved with fewer settings, and so match both `last` and `previous`.
+        // Such a match is no evidence that `last` is a rollback to `one`.
         return isSameRelease(one.settings, last.settings) && !isSameRelease(one.settings, previous);
     });
     if (same != releases.rend()) {
@@ -94,7 +96,7 @@ ReleaseEntry describedRelease(const ScalableApp& app, const std::vector<Recorded
     return out;
 }
 
-// Ends the entry of a release that `next` replaces.
+// Sets the final outcome and the end time in the status entry of a release that `next` replaces.
 void closeRelease(ReleaseEntry& entry, const ReleaseEntry& next) {
     using enum api::ReleaseOutcome;
     const bool undone = next.returnsTo != 0;
@@ -106,12 +108,13 @@ void closeRelease(ReleaseEntry& entry, const ReleaseEntry& next) {
         entry.finishedAt = next.startedAt;
     }
     entry.heldBy.reset();
-    if (entry.cause) {  // the pods end, and ten causes would fill the status
+    if (entry.cause) {  // keep only the tier and the reason, so that the status stays small
         entry.cause = api::CauseStatus{.tier = entry.cause->tier, .reason = entry.cause->reason};
     }
 }
 
-// Reopens the entry of a release whose successor was never applied, as in a paused application.
+// Makes an earlier release's status entry the current one again. This happens if a user changes the
+// spec and then reverts it before the operator applies the change, for example while paused.
 void reopenRelease(ReleaseEntry& entry) {
     if (entry.firstServedAt()) {
         entry.outcome = ReleaseOutcome::Released;
@@ -124,7 +127,7 @@ bool changesSetting(const ReleaseEntry& entry, const char* path) {
     return entry.changes && std::ranges::contains(*entry.changes, path);
 }
 
-// Reports an event for a release that changes only settings. web/releases.cpp reports a new image.
+// Reports an event for a release that keeps the image. web/releases.cpp reports the other releases.
 void reportSettingsEvent(const ReleaseEntry& entry, const char* reason, const char* verb,
                          TierState& out) {
     if (entry.changes && !entry.changes->empty() && !changesSetting(entry, "web.image")) {
@@ -178,7 +181,7 @@ void reportHistory(const Releases& releases, const Observed& observed,
         }
         history.push_back(std::move(entry));
     } else if (!record.stored && record.releases.size() > 1) {
-        // The spec may change again before the record is stored.
+        // Describe the release again, because the spec may have changed while it was not yet saved.
         history.back() = describedRelease(app, record.releases, history.back().startedAt);
     }
     auto& last = history.back();
@@ -190,7 +193,7 @@ void reportHistory(const Releases& releases, const Observed& observed,
         if (app.migration && migrates) {
             last.migration = decided.migration;
         }
-        // A release counts as released only once the store has its record.
+        // The outcome stays RollingOut until the release is saved in the ControllerRevision.
         const bool isStored = record.stored || record.releases.size() == 1;
         last.outcome = decided.isGood() && !isStored ? ReleaseOutcome::RollingOut : decided.outcome;
         last.heldBy = decided.heldBy;

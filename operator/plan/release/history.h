@@ -1,6 +1,6 @@
-// The list of releases in `status.web.releases`, and their record (release_record.h). A release begins
-// when the spec's settings differ from the last recorded ones, even if its migration or its canary then
-// stops it.
+// Keeps the list of releases in `status.web.releases` and their stored settings (release_record.h).
+// A release begins when the spec's settings differ from the last stored ones, even if its migration
+// or its canary then stops it.
 #pragma once
 
 #include <vector>
@@ -15,7 +15,7 @@ namespace plan {
 // Returns the stored releases, ending with the release of `app`.
 std::vector<RecordedRelease> releasesUpTo(const api::ScalableApp& app, const Observed& observed);
 
-// Whether the spec has a newer release than the last status lists.
+// Whether the spec's release is newer than the last entry of `status.web.releases`.
 bool isUnlistedRelease(const api::ScalableApp& app, const Observed& observed);
 
 // Adds the list of releases to the report of the web tier.

@@ -11,11 +11,13 @@ namespace {
 
 using base::Json;
 
-// The marks are not hexadecimal digits, so a marked id differs from every plain digest.
+// The letters that replace a release id's first digit to encode `libpqTimeouts`. They are not
+// hexadecimal digits, so such an id differs from every plain hash.
 constexpr char kMarkOfTimeouts = 't';
 constexpr char kMarkOfNoTimeouts = 'n';
 
-// Returns the value with the plain digest, or nothing without an id. The canary's id is on its pods.
+// Returns the `libpqTimeouts` value that an id without a letter means, judging by this Deployment.
+// Returns nullopt if the Deployment has no release id. A canary's id is on its pod template.
 std::optional<bool> unmarkedValueOf(const Json& deployment) {
     const auto* pod = base::at(deployment, "/spec/template");
     if (pod == nullptr || base::viewAt(deployment, "/kind") != "Deployment") {
@@ -34,7 +36,7 @@ std::optional<bool> unmarkedValueOf(const Json& deployment) {
 
 }  // namespace
 
-// The canary's id is read first, so that a test whose id has no mark goes on.
+// The canary's Deployment is read first, so that the id of a release under test does not change.
 bool deploymentsHaveUnmarkedTimeouts(const Observed& observed) {
     for (const auto& children : {childrenOf(observed, kCanaryTier), liveWebDeployments(observed)}) {
         for (const auto* child : children) {
@@ -46,7 +48,8 @@ bool deploymentsHaveUnmarkedTimeouts(const Observed& observed) {
     return false;
 }
 
-// Without a canary, the id only identifies the release that measurements belong to.
+// The id gets a letter only with `web.canary`. Without canary releases, the id is only a label on
+// measurements, so it need not change when `libpqTimeouts` does.
 std::string withTimeoutsMark(const api::ScalableApp& app, std::string digest, bool unmarked) {
     if (app.web.canary && app.libpqTimeouts != unmarked) {
         digest.front() = app.libpqTimeouts ? kMarkOfTimeouts : kMarkOfNoTimeouts;

@@ -1,8 +1,9 @@
-// How `libpqTimeouts` counts in the id of a release. Deployments and `status.canary` store release ids,
-// which must not change. An id without a mark can stand for either value, because the digest omits the
-// field. So an application keeps the plain digest for the value that its Deployments have with that
-// digest, and the other value replaces the first digit by a letter. A new application has the plain
-// digest for `false`.
+// Makes a release's id depend on `spec.libpqTimeouts`. The id is a hash of the spec without this
+// field. Adding the field to the hash would change the ids that are already stored.
+//
+// Instead, the plain hash stands for the value that the Deployments already run with (`false` in a
+// new application). For the opposite value, a letter (the "mark") replaces the first digit: "3fa9"
+// becomes "tfa9" for `true`, or "nfa9" for `false`.
 #pragma once
 
 #include <string>
@@ -12,15 +13,16 @@
 
 namespace plan {
 
-// Whether `true` has the plain digest in the Deployments. Plans read the result from
-// CanaryStatus::timeoutsAreUnmarked.
+// Returns the `libpqTimeouts` value that a release id without a letter stands for, judging by the
+// existing Deployments. The result is stored in CanaryStatus::timeoutsAreUnmarked.
 bool deploymentsHaveUnmarkedTimeouts(const Observed& observed);
 
-// Returns the release id for `digest`. `unmarked` is the value that has the plain digest.
+// Returns the release id. It is `digest`, with a letter in place of the first digit if
+// `libpqTimeouts` differs from `unmarked`, the value that an id without a letter means.
 std::string withTimeoutsMark(const api::ScalableApp& app, std::string digest, bool unmarked);
 
-// The suffix of a region's verdicts if `true` has the plain digest there. Two regions can differ in
-// this, because each reads its own Deployments.
+// Ends the canary results that a region sends to the other region, if the sender's ids without a
+// letter mean `libpqTimeouts: true`. In the receiving region, such ids may mean `false`.
 inline constexpr const char* kTimeoutsAreUnmarked = "*";
 
 }  // namespace plan

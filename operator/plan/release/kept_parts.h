@@ -19,13 +19,14 @@ inline constexpr const char* kSessionRedis = "the Redis for sessions";
 }  // namespace part_name
 
 struct WorkloadOfPart {
-    std::string part;  // the part's name in the spec
+    std::string part;  // the tier or worker, as warnings name it
     std::string kind;  // the workload's kind, as kubectl accepts it
     std::string name;
     bool operator==(const WorkloadOfPart&) const = default;
 };
 
-// Returns the warning for a part that still runs. `end` completes a sentence after "until".
+// Returns the warning that a tier or worker is no longer in the spec but keeps running. `end` is
+// the text that follows "until".
 Warning removalPending(const api::ScalableApp& app, const WorkloadOfPart& kept,
                        const std::string& end, bool deletesData);
 

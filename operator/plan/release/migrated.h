@@ -1,4 +1,4 @@
-// Whether the database has the migration of the spec's release.
+// Determines whether the schema migration of the release in the spec has run on the database.
 #pragma once
 
 #include <string>
@@ -15,7 +15,7 @@ inline constexpr const char* kMigrationTier = "migration";
 // Returns the name of the migration Job for the spec's release. Each release has its own Job.
 std::string migrationName(const api::ScalableApp& app);
 
-// Whether the settings of two releases (release_record.h) have the same migration.
+// Whether two releases' settings (release_record.h) have the same image and migration command.
 bool haveSameMigration(const base::Json& one, const base::Json& other);
 
 // Whether the release's Job has completed in this cluster.
@@ -27,11 +27,11 @@ bool migrationHasArrived(const api::ScalableApp& app);
 // Whether the release needs no migration, or its migration has completed.
 bool mayRollOut(const api::ScalableApp& app, const Observed& observed);
 
-// Whether the spec returns to an older release whose migration has completed and whose Job is gone.
-// That migration must not run again, because some tools fail on a schema that is newer than they are.
+// Whether the spec goes back to an older release whose migration has completed and whose Job is
+// gone. That migration must not run again, because some migration tools fail on a newer schema.
 bool returnsToMigratedRelease(const api::ScalableApp& app, const Observed& observed);
 
-// Whether a migration or a canary holds the spec's release while an earlier one must keep running.
+// Whether the previous release must keep serving while the new one awaits its migration or canary.
 bool previousReleaseServes(const api::ScalableApp& app);
 
 // Returns an unfinished Job or pod of a migration, or null. The given Jobs and their pods are ignored.

@@ -39,7 +39,8 @@ bool workersAreRolledOut(const ScalableApp& app, const Observed& observed) {
            });
 }
 
-// Judges by what the operator has applied, so that variables which others add do not count.
+// Whether the web pods and workers run the release in the spec. Workloads are compared only in the
+// fields that the operator sets, so environment variables that other tools add do not matter.
 bool isRolledOut(const ScalableApp& app, const Observed& observed,
                  const std::vector<TierReport>& reports) {
     return workersAreRolledOut(app, observed) &&
@@ -56,7 +57,7 @@ bool isWithdrawn(const ScalableApp& app) {
     return canary.step == api::CanaryStep::Withdrawn && canary.release == canaryReleaseId(app);
 }
 
-// Returns the failure of the release's own migration, canary or pods.
+// Returns why the release's migration, canary or pods fail. Unrelated tiers' failures are ignored.
 api::Part<api::CauseStatus> ownCause(const Releases& releases,
                                      const std::vector<TierReport>& reports) {
     const auto holder = releases.heldBy();

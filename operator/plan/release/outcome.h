@@ -8,8 +8,8 @@
 
 namespace plan {
 
-// Returns an entry with only `outcome`, `migration`, `heldBy` and `cause`. `reports` are the tiers'
-// reports in the present plan.
+// Returns the release's status entry, with only `outcome`, `migration`, `heldBy` and `cause` set.
+// `reports` are the tiers' reports in the present plan.
 api::ReleaseEntry outcomeOf(const Releases& releases, const Observed& observed,
                             const std::vector<TierReport>& reports);
 

@@ -31,8 +31,9 @@ int64_t countLive(const std::vector<const Json*>& children, std::string_view kin
     });
 }
 
-// Drops the tiers that no longer exist, so that an outdated store does not bring them back. A user
-// deletes a StatefulSet to remove a tier whose rollout cannot end.
+// Removes tiers that no longer exist from `outgoing`, the previous release's spec. They would
+// otherwise be recreated for that release's pods until the rollout ends. If the rollout is stuck, a
+// user can thus get rid of a tier that the new spec drops by deleting its StatefulSet.
 void forgetRemovedTiers(const Observed& observed, ScalableApp& outgoing) {
     const auto forget = [&](const char* tier, auto& settings, int64_t sets = 1) {
         const auto children = childrenOf(observed, tier);
@@ -49,7 +50,7 @@ void forgetRemovedTiers(const Observed& observed, ScalableApp& outgoing) {
     forget("bucket", outgoing.bucket);
 }
 
-// Returns a value that changes whenever a part is added to `app`.
+// Returns a value that changes when a data tier, database, role, queue or worker is added to `app`.
 auto extentOfParts(const ScalableApp& app) {
     const auto& database = app.database;
     return std::tuple(
@@ -65,10 +66,13 @@ bool droppedWorkerStays(const api::Worker& dropped, const ScalableApp& serving,
     if (deployment == nullptr || serving.hold.recreateStep >= api::RecreateStep::StoppingWeb) {
         return false;
     }
-    // A release that was never rolled out completely may have made the worker a singleton.
+    // A singleton is a worker that must never have two pods at once. `dropped` may be out of date
+    // if a later release never finished its rollout, so also check for a singleton's strategy,
+    // Recreate.
     const bool isSingleton =
         dropped.singleton || base::viewAt(*deployment, "/spec/strategy/type") == "Recreate";
-    // A worker that is yet to be created may be the same singleton under another name.
+    // A removed singleton must stop before any new worker is created, because the new worker may be
+    // the same one under another name.
     return (dropped.http || !serving.maintenance.enabled) &&
            (!isSingleton || allWorkersExist(serving, observed));
 }
@@ -78,8 +82,8 @@ bool hasSameRoute(const api::Worker& one, const api::Worker& other) {
            one.http->path == other.http->path;
 }
 
-// Returns a web Deployment that is no longer planned. When `zones` change, it serves the outgoing
-// release until the new Deployments take over.
+// Returns a web Deployment that is no longer planned, or null. A change of `zones` replaces the web
+// Deployments, and the old one serves the previous release until the new ones take over.
 const Json* leavingWebDeployment(const TierIntents& wanted, const Observed& observed) {
     for (const auto* child : childrenOf(observed, "web")) {
         const auto isPlanned = [&](const Json& object) {
@@ -118,7 +122,8 @@ std::optional<ScalableApp> withDroppedParts(const ScalableApp& serving, Scalable
             !droppedWorkerStays(worker, serving, observed)) {
             continue;
         }
-        // The balancers hand a route over as soon as its new worker serves (worker_routes.h).
+        // If a new worker has the same route, the removed worker gives it up. The load balancers
+        // switch the route as soon as the new worker serves (worker_routes.h).
         const bool isReplaced = std::ranges::any_of(
             serving.workers, [&](const api::Worker& one) { return hasSameRoute(one, worker); });
         if (auto& http = worker.http; http && isReplaced) {
@@ -138,7 +143,7 @@ std::vector<const Json*> objectsOfDroppedWorkers(const ScalableApp& serving,
                                                  const Observed& observed) {
     auto out = childrenOf(observed, "workers");
     std::erase_if(out, [&](const Json* child) {
-        // The NetworkPolicy that all HTTP workers share has no worker's name.
+        // The name is empty for the NetworkPolicy that all HTTP workers share.
         const std::string name = child->at("metadata").at("labels").value(api::kRoleLabel, "");
         return !name.empty() && (hasWorkerNamed(serving, name) || !hasWorkerNamed(wider, name));
     });

@@ -1,5 +1,5 @@
-// Keeps the data tiers and workers that a release drops until that release is rolled out, because the
-// pods of the outgoing release need them for as long as they serve.
+// Keeps the data tiers and workers that a new release drops until that release is rolled out. The
+// pods of the outgoing (previous) release need them for as long as they serve.
 #pragma once
 
 #include <optional>
@@ -12,20 +12,22 @@
 
 namespace plan {
 
-// Whether a tier has never had a volume, so that no pod can depend on it.
+// Whether a tier's servers never started: all of its PVCs are Pending, and no pod is ready.
 bool hasNeverRun(const std::vector<const base::Json*>& children);
 
-// Returns `serving` plus the existing tiers and workers that only `outgoing` has, if there are any.
+// Returns the spec `serving`, extended by the data tiers and workers that only the previous spec
+// `outgoing` has and that still exist. Returns nothing if there are none.
 std::optional<api::ScalableApp> withDroppedParts(const api::ScalableApp& serving,
                                                  api::ScalableApp outgoing,
                                                  const Observed& observed);
 
-// Returns the objects of the workers that only `wider` has.
+// Returns the objects of the workers that `wider` (see withDroppedParts()) has and `serving` lacks.
 std::vector<const base::Json*> objectsOfDroppedWorkers(const api::ScalableApp& serving,
                                                        const api::ScalableApp& wider,
                                                        const Observed& observed);
 
-// Returns false while a new worker waits for a dropped singleton to end, and is not planned yet.
+// Whether every worker has its Deployment. A new worker gets none while a dropped `singleton`
+// worker still runs, because the two may be one worker that was renamed.
 bool allWorkersExist(const api::ScalableApp& app, const Observed& observed);
 
 // Returns what the tier's rollout still waits for, as text that follows "until". Returns an empty

@@ -40,7 +40,7 @@ bool needsRefusedServer(const api::ScalableApp& app, const Observed& observed) {
             return false;
         }
         const auto missing = missingBoundServices(bound, app, observed);
-        // The database's binding can lead to the pooler, which is a tier of its own.
+        // Another tier may create the missing Service, as the pooler tier does for the database.
         return !missing.empty() && std::ranges::any_of(tiers(), [&](const Tier& tier) {
             const bool makesOne =
                 &tier == &bound || std::ranges::contains(missing, app.name + "-" + tier.name);

@@ -1,4 +1,4 @@
-// Holds a release that would be bound to a server that the operator refuses to create.
+// Delays a release that needs a server which the operator cannot create from the spec.
 #pragma once
 
 #include "api/scalable_app.h"
@@ -6,7 +6,8 @@
 
 namespace plan {
 
-// Whether a Service in the bindings is missing while the settings of its tier are refused.
+// Whether the application's pods need the Service of a tier, such as the database, that the
+// operator has not created because it rejects the tier's settings.
 bool needsRefusedServer(const api::ScalableApp& app, const Observed& observed);
 
 }  // namespace plan

@@ -12,7 +12,8 @@ namespace {
 using base::Json;
 
 constexpr size_t kMostReleases = 10;
-// Kubernetes allows 256 kB for all annotations of an object. The serving release takes the rest.
+// The size limit of the release history's annotation, in bytes. Kubernetes allows 256 kB for all of
+// an object's annotations. The rest is left for another one, which stores the serving spec.
 constexpr size_t kLongestRecord = 96 << 10;
 
 bool endsInField(const std::string& path, std::initializer_list<std::string_view> fields) {
@@ -50,7 +51,7 @@ Json variablesByName(const Json& variables) {
     return out;
 }
 
-// Returns the members of `after` that differ from `before`, with null for those that `after` lacks.
+// Returns the settings of `after` that differ from `before`, with null for removed settings.
 Json differingMembers(const Json& before, const Json& after) {
     auto out = Json::object();
     for (const auto& path : pathsOfBoth(before, after)) {
@@ -61,7 +62,7 @@ Json differingMembers(const Json& before, const Json& after) {
     return out;
 }
 
-// Parses the annotation, in which each release has only its differences from the previous release.
+// Parses the release history, in which each release has only its differences from the one before.
 std::vector<RecordedRelease> parseReleases(const std::string& text) {
     const auto parsed = base::parseJson(text);
     if (!parsed || !parsed->is_array()) {
@@ -125,7 +126,7 @@ std::vector<std::string> changedSettings(const Json& before, const Json& after) 
     std::vector<std::string> out;
     for (const auto& path : paths) {
         const auto owner = path.substr(0, path.rfind('.'));
-        // A worker or job was added or removed.
+        // A changed `.name` means a worker or job was added or removed. List it, not its fields.
         if (std::ranges::contains(paths, owner + ".name")) {
             if (path.ends_with(".name")) {
                 out.push_back(owner);

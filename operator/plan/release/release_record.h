@@ -1,5 +1,6 @@
-// The settings of the last releases, from which `release rollback` restores one. Values of variables do
-// not belong in the status, so the record is an annotation of the object in stored.h.
+// The settings of the last releases, from which `release rollback` restores one. They are kept in
+// an annotation of a ControllerRevision (stored.h), because the values of environment variables do
+// not belong in the status.
 #pragma once
 
 #include <cstdint>
@@ -18,41 +19,43 @@ struct RecordedRelease {
     base::Json settings;
 };
 
-// The keys of a record that are not settings. A change of them starts no release.
+// Facts that are stored with a release's settings. A change of these facts starts no new release.
 namespace release_fact {
-inline constexpr const char* kTiers = "tiers";  // the data tiers in the spec
-// Present if the region ran no workers or no jobs, so that the record lacks their settings.
+inline constexpr const char* kTiers = "tiers";  // which of database, cache, queue, bucket exist
+// Present if this region ran no workers or jobs, as in a standby region. Their settings are absent.
 inline constexpr const char* kStandby = "standby";
-// Present once the database has the release's migration.
+// Present once the release's schema migration has been applied to the database.
 inline constexpr const char* kMigrated = "migrated";
 // Present if the release is a rollback that needed no migration Job.
 inline constexpr const char* kReturned = "returned";
 }  // namespace release_fact
 
-// Returns the recorded fields (api/traits.h) by path, in the form of the spec: {"web.image": "shop:2",
-// "workers.mail.args": ["-v"]}. Fields that are not set are missing, and each worker and job has a
-// "name". Their "replicas", "scaling" and "imagePullSecrets" serve only to create them again, and are
-// not part of a release.
+// Returns the spec fields that a release records (api/traits.h) by path, such as {"web.image":
+// "shop:2", "workers.mail.args": ["-v"]}. Unset fields are left out. Each worker and job also has
+// "name", "replicas", "scaling" and "imagePullSecrets" recorded, so that a rollback can recreate it
+// after a removal. A change of the last three starts no release.
 base::Json releaseSettings(const api::ScalableApp& app);
 
-// Returns the effect of the field behind a path of `releaseSettings`.
+// Returns how a change of the setting at `path`, such as "web.image", affects a release.
 api::Effect effectOfSetting(const std::string& path);
 
-// Returns false for a short record: a stored release that has only images, commands, arguments and
-// environment, and no jobs. Version 0.3 wrote this form, and it stays until ten releases have followed.
+// Whether a stored release has all settings. Operator 0.3 stored only images, commands, arguments
+// and environment, and no jobs. Such an entry stays until ten releases have followed.
 bool hasAllSettings(const base::Json& settings);
 
-// Returns the paths that differ, among those that are part of a release and that both records cover.
+// Returns the paths of the settings that differ between two releases. A setting counts only if
+// changing it starts a release, and if both releases record it.
 std::vector<std::string> differingSettings(const base::Json& before, const base::Json& after);
 
-// Returns those paths for display, with each variable by name ("web.env.DEBUG") and without values.
+// Like differingSettings(), but for display: it names each changed environment variable, as in
+// "web.env.DEBUG", and shows no values.
 std::vector<std::string> changedSettings(const base::Json& before, const base::Json& after);
 
-// Returns the releases in the object of stored.h, the oldest first.
+// Returns the releases that the ControllerRevision `store` lists, the oldest first.
 std::vector<RecordedRelease> recordedReleases(const base::Json& store);
 
-// Returns the annotation's value, without the oldest releases beyond ten or beyond the size limit.
-// Returns an empty string if not even the last release fits.
+// Serializes the releases for the annotation, dropping the oldest beyond ten or beyond the size
+// limit. Returns an empty string if not even the last release fits.
 std::string releasesText(std::vector<RecordedRelease> releases);
 
 }  // namespace plan

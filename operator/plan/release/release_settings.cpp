@@ -30,7 +30,7 @@ void addProgramSettings(const std::string& program, const Json& fields, Json& ou
     }
 }
 
-// Pull secrets change independently of releases, so they are recorded beside `overrides`.
+// Records pull secrets separately from `overrides`, because changing them starts no release.
 void addPullSecretSettings(const std::string& program, const api::Overrides& overrides, Json& out) {
     for (const auto& name : overrides.imagePullSecrets) {
         out[std::format("{}.imagePullSecrets", program)].push_back({{"name", name}});

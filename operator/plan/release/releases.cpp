@@ -30,7 +30,8 @@ using api::ReleaseHold;
 using api::ScalableApp;
 using base::Json;
 
-// Restores the state of a lost status, and drops the programs that a copy or a standby does not run.
+// Returns `app` prepared for planning. Missing parts of its status are rebuilt from the cluster. If
+// `app` is a copy or is in a standby region, the workloads that must not run there are removed.
 ScalableApp asPlanned(const ScalableApp& app, const ScalableApp& spec, const Observed& observed) {
     auto out = app;
     for (const auto& tier : tiers()) {
@@ -66,7 +67,8 @@ std::optional<ReleaseHold> whatHoldsRelease(const ScalableApp& candidate,
     return heldByCanary(candidate, observed) ? std::optional(ReleaseHold::Canary) : std::nullopt;
 }
 
-// Whether the recorded release has the running image. The store is outdated if it could not be written.
+// Whether the web pods run the stored release's image. They may not, if saving a release has
+// failed.
 bool matchesRunningImage(const ScalableApp& recorded, const Observed& observed) {
     const auto pod = webTemplate(recorded, "");
     const auto deployments = liveWebDeployments(observed);
@@ -83,7 +85,8 @@ bool webTierIsAtZero(const Observed& observed) {
     });
 }
 
-// Keeps stopped workers at zero, like Hold::staysAtZero. A higher count may be meant for the candidate.
+// While a new release is held back, keeps the old release's (`recorded`) workers with 0 replicas
+// stopped. A higher count in the spec may be meant only for the new release.
 void keepStoppedWorkersAtZero(const ScalableApp& recorded, ScalableApp& serving) {
     for (auto& worker : serving.workers) {
         const auto before = std::ranges::find(recorded.workers, worker.name, &api::Worker::name);
@@ -93,8 +96,8 @@ void keepStoppedWorkersAtZero(const ScalableApp& recorded, ScalableApp& serving)
     }
 }
 
-// Returns `oldest` with the tiers and workers of `replaced`, whose pods may still run too. Returns
-// nothing if the two do not make a valid spec.
+// Returns the release `oldest`, plus the tiers and workers that only the later release `replaced`
+// has. Pods of both releases may still run. Returns nothing if the result is not a valid spec.
 std::optional<ScalableApp> withPartsDroppedFrom(const ScalableApp& replaced,
                                                 const ScalableApp& spec, ScalableApp oldest) {
     if (!replaced.rawSpec || !oldest.rawSpec) {
@@ -159,7 +162,8 @@ void Releases::findOutgoingRelease(const ScalableApp& spec) {
     if (stored == nullptr || observed_.assumeServing || gateOf(spec, observed_) != CopyGate::Open) {
         return;
     }
-    // If one stalled release follows another, the pods that serve are those of the oldest.
+    // Pods of up to two earlier releases may still run and need their tiers, such as a cache. If
+    // release C interrupts the rollout from A to B, then `oldest` is A and `replaced` is B.
     auto oldest = outgoingReleaseIn(stored);
     const auto replaced = !isHeld() && annotationOf(*stored, kServingAnnotation) != servingText_
                               ? servingReleaseIn(stored)
@@ -176,7 +180,8 @@ void Releases::findOutgoingRelease(const ScalableApp& spec) {
     }
 }
 
-// Returns false if `stored` has no part that the serving release lacks.
+// Sets `withDropped_` to the serving release plus the tiers and workers that only the earlier
+// release `stored` has, because old pods still need them. Returns false if there are none.
 bool Releases::keepPartsOf(const std::optional<ScalableApp>& stored, const ScalableApp& spec) {
     if (!stored) {
         return false;
@@ -221,11 +226,12 @@ void Releases::findServingRelease(const ScalableApp& spec) {
 }
 
 void Releases::serve(const ScalableApp& spec, ScalableApp app) {
-    // A changed ConfigMap or Secret may be meant for the candidate.
+    // A changed ConfigMap or Secret may be meant for the new release, so keep the old pods running.
     app.web.restartOnConfigChange = false;
     app.hold.candidate = &candidate_;
     app.hold.recreateStep = candidate_.hold.recreateStep;
-    // The canary's step follows the end of the migration one plan later.
+    // Do not start the old release's web pods during a migration if they are scaled to zero. This
+    // includes the canary's step `Waiting`, which lasts one reconcile longer than the migration.
     app.hold.staysAtZero =
         webTierIsAtZero(observed_) &&
         (heldBy_ == ReleaseHold::Migration || app.hold.recreateStep == api::RecreateStep::Pulling ||
@@ -247,13 +253,13 @@ void Releases::serveRecorded(const ScalableApp& spec, const ScalableApp& recorde
 
 std::optional<Json> Releases::store() const {
     const bool exists = releaseStoreOf(observed_) != nullptr;
-    // Recreate keeps its progress in the store.
+    // A `Recreate` rollout saves its progress here, so create the object even if no release serves.
     const bool onlyForRecord = lacksServingRelease() && !exists && heldBy_ == ReleaseHold::Recreate;
     if ((lacksServingRelease() && !onlyForRecord) || observed_.assumeServing ||
         (!exists && liveWebDeployments(observed_).empty())) {
         return std::nullopt;
     }
-    // A release whose pods cannot be built does not replace the one that serves.
+    // Do not overwrite the stored release with one whose `podTemplatePatch` gives no valid pod.
     if (!serving().web.overrides.podTemplatePatch.empty() && !webTemplate(serving(), "")) {
         return std::nullopt;
     }

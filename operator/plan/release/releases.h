@@ -1,6 +1,6 @@
-// Decides once in each plan which release serves, which is the candidate, and what holds the candidate.
-// Without a hold, both releases are the spec, and storing the spec as the serving release promotes it.
-// A `Releases` refers to `observed`, which must outlive it.
+// Decides which release of the application serves visitors. The release in the spec is the
+// "candidate". It becomes the serving release unless something holds it back, such as an unfinished
+// migration or canary test. A `Releases` refers to `observed`, which must outlive it.
 #pragma once
 
 #include <optional>
@@ -14,39 +14,43 @@
 
 namespace plan {
 
-// Returns the holder's tier, which is empty without a holder and for `RefusedTier`.
+// Returns the name of the tier that holds a release back: the migration, the canary or `Recreate`.
+// Returns "" for any other `holder`.
 std::string_view tierThatHolds(std::optional<api::ReleaseHold> holder);
 
 class Releases {
   public:
     Releases(const api::ScalableApp& spec, const Observed& observed);
-    // Not copyable, because the applications in it point to each other.
+    // Not copyable, because its ScalableApp members hold pointers to each other.
     Releases(const Releases&) = delete;
     Releases& operator=(const Releases&) = delete;
 
-    // Returns the serving release, with the parts that it drops (outgoing.h) until its rollout ends.
+    // Returns the serving release. Until its rollout ends, it also has the "dropped" tiers and
+    // workers: those that only the previous release has, and that the old pods still need.
     const api::ScalableApp& serving() const {
         return withDropped_ ? *withDropped_ : candidate_.serving();
     }
     const api::ScalableApp& candidate() const { return candidate_; }
     bool isHeld() const { return awaitsBackups_ || heldBy_; }
-    // Returns nothing while earlier backups hold a first release, which neither the store nor the
-    // status lists yet.
+    // Returns what holds the candidate back. It is empty, although isHeld() is true, while a first
+    // release waits for the search for earlier backups. That release is not yet recorded anywhere.
     std::optional<api::ReleaseHold> heldBy() const { return heldBy_; }
 
     const api::ScalableApp& plannedBy(const Tier& tier) const;
 
     bool keepsDroppedParts() const { return withDropped_.has_value(); }
-    // Returns what the dropped parts wait for, as text that follows "until".
+    // Returns what must happen before the dropped tiers and workers are removed, such as "the old
+    // web pods have ended".
     const std::string& awaitedRollout() const { return awaitedRollout_; }
 
-    // Returns the objects of the dropped workers, which keep their own release's image and environment.
+    // Returns the objects of the dropped workers. They keep their old image and environment.
     std::vector<const base::Json*> droppedWorkers() const;
 
-    // Whether the candidate is held while no other release can be planned in its place (unrecorded.h).
+    // Whether the candidate is held back and no stored release can run in its place (unrecorded.h).
     bool lacksServingRelease() const { return isHeld() && !recorded_; }
 
-    // Returns the object of stored.h, or nothing before the first web Deployment exists.
+    // Returns the ControllerRevision that stores the releases, or nothing if it must not be written
+    // yet.
     std::optional<base::Json> store() const;
 
   private:
@@ -61,11 +65,11 @@ class Releases {
     api::ScalableApp candidate_;
     bool awaitsBackups_;
     std::optional<api::ReleaseHold> heldBy_;
-    std::string servingText_;  // as in the store
+    std::string servingText_;  // the serving release, serialized for its annotation
     std::string outgoingText_;
     std::string awaitedRollout_;
     std::optional<api::ScalableApp> withDropped_;
-    // The remaining members are used only during a hold.
+    // The remaining fields are used only while the candidate is held back.
     api::ScalableApp serving_;
     api::ScalableApp bound_;
     std::optional<api::ScalableApp> recorded_;

@@ -9,7 +9,7 @@
 namespace plan {
 
 std::string programsOnRestoredData(const api::ScalableApp& app) {
-    // A copy gets no warning, because its purpose is to try a release on the data.
+    // An application with `spec.copy` gets no warning: it exists to try a release on the data.
     if (!app.database || !app.database->restore || app.copy) {
         return "";
     }

@@ -21,7 +21,9 @@ void addMissingByName(const std::vector<Item>& from, std::vector<Item>& to) {
     }
 }
 
-// An import takes the place of `database.external`, and binds its source until the cutover.
+// Whether the release that serves now (`recorded`) uses the database in `spec.database`. That is
+// also true while `spec.database` imports the release's external database, because clients keep
+// using the external one until the import switches over.
 bool bindsDatabaseOf(const ScalableApp& recorded, const ScalableApp& spec) {
     return spec.database &&
            (recorded.database || (recorded.externalDatabase && spec.database->import));
@@ -43,7 +45,7 @@ void useServingPrograms(const ScalableApp& recorded, ScalableApp& out) {
             continue;
         }
         kImmediate.copy(*now, worker);
-        // The present pod count only fits a worker that is still counted in the same way.
+        // Take the spec's replica settings only if the worker still scales in the same way.
         if (now->queue == worker.queue && now->redisLists == worker.redisLists &&
             now->singleton == worker.singleton) {
             kCounts.copy(*now, worker);

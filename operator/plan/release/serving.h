@@ -1,22 +1,25 @@
-// Decides which settings come from the serving release during a hold, and which from the present spec.
-// `recorded` is the spec as it was before the hold.
+// Decides which settings come from the serving release and which from the spec, while a new release
+// waits for its migration or canary, for example. `recorded` is the serving release's stored spec.
 #pragma once
 
 #include "api/scalable_app.h"
 
 namespace plan {
 
-// Returns the spec with the recorded programs, and with the data tiers that either release needs.
+// Returns the spec with the web, worker and job settings of `recorded`, and with the data tiers
+// (database, cache, queue, bucket) that either release needs.
 api::ScalableApp withServingRelease(api::ScalableApp spec, const api::ScalableApp& recorded);
 
-// Returns the spec with the data tiers that either release needs, but with its own programs.
+// Returns the spec with the data tiers that either release needs, and no other change.
 api::ScalableApp withDataTiersOf(api::ScalableApp spec, const api::ScalableApp& recorded);
 
-// Drops the tiers that the candidate adds, because a new binding would restart the serving pods.
+// Returns `planned` without the data tiers that only the new release has. Passing their addresses
+// to the serving pods would restart those pods.
 api::ScalableApp withBoundTiersOnly(api::ScalableApp planned, const api::ScalableApp& recorded);
 
-// Returns `recorded` with the spec's database. If a later candidate drops the database, it must stay as
-// it is now, and not return to its state before a cutover, an upgrade or a move of shards.
+// Returns `recorded` with the spec's current database settings. The stored settings must stay
+// current, because the database runs with them for a while if a later release removes it. Outdated
+// settings could then undo the switch to imported data, an upgrade or a move of shards.
 api::ScalableApp withPresentDatabase(const api::ScalableApp& recorded,
                                      const api::ScalableApp& spec);
 

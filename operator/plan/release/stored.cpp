@@ -11,7 +11,9 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-// Visits the servers' images. The spec lacks the defaults, and a dropped server must keep its image.
+// Calls `visit` for the image of each data server, such as the database. A stored release records
+// these images separately, because its spec omits an image that is the default. A server that only
+// the stored release still has then keeps running the same image.
 template <class App, class Visit>
 void visitServerImages(App& app, const Visit& visit) {
     if (app.database) {
@@ -74,7 +76,7 @@ std::string servingReleaseText(const ScalableApp& serving) {
         return "";
     }
     auto stored = storedFormOf(serving, *serving.rawSpec);
-    // These fields always come from the present spec, and a change of them should cost no write.
+    // These fields always come from the current spec. Storing them would cause needless writes.
     stored["spec"].erase("maintenance");
     stored["spec"].erase("management");
     stored["spec"]["web"].erase("replicas");

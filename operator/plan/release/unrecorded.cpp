@@ -58,7 +58,8 @@ ScalableApp withExistingWorkloads(ScalableApp spec, const Observed& observed) {
                    !std::ranges::contains(spec.workers, name, &api::Worker::name)) {
             auto& worker = spec.workers.emplace_back();
             worker.name = name;
-            worker.scaling.external = true;  // nothing could restore its count after a change
+            // Keep its replica count: the spec lacks this worker, so a change could not be undone.
+            worker.scaling.external = true;
         }
     }
     return spec;
@@ -94,13 +95,14 @@ void leaveWorkloadsUnchanged(const Tier& tier, const Observed& observed, TierInt
         }
     }
     std::erase_if(intents.scales, [&](const Scale& scale) { return isMissing(scale.name); });
-    // Patches of Deployments and pods would apply the candidate's resources.
+    // Drop the patches of Deployments and pods, which would apply the new release's resources.
     std::erase_if(intents.patches, [](const Patch& patch) { return patch.kind != "CronJob"; });
     intents.events.clear();
 }
 
 std::vector<std::string> tiersOfUnrecordedRelease(const ScalableApp& spec) {
-    // Two of these can lose a server and stay in the spec: a Redis set, or the embedded bucket.
+    // The cache and the bucket are protected even if the new spec keeps them. That spec may drop a
+    // part that the running pods use, such as one Redis set or the bucket's own server.
     std::vector<std::string> out{"cache", "bucket", "queue"};
     if (!spec.database) {
         out.insert(out.end(), {"database", "pooler", "backup"});

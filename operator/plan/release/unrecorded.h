@@ -1,6 +1,7 @@
-// A hold without a stored serving release. This happens for the first release, for a serving release
-// that was too large to store, and after the store was deleted. The Deployments and CronJobs then stay
-// as they are until the hold ends.
+// While a new release waits, for example for its migration, the running release is normally planned
+// from its stored spec. This file handles a running release without one ("unrecorded"), by leaving
+// the Deployments and CronJobs unchanged. No spec is stored before the first release, if the spec
+// was too large, or after the ControllerRevision that stores the releases was deleted.
 #pragma once
 
 #include <string>
@@ -11,10 +12,11 @@
 
 namespace plan {
 
-// Returns the spec with the running pods' port and health check, and the existing workers and jobs.
+// Approximates the running release's spec. Returns `spec` with the port and health check of the
+// existing web Deployment, and with the existing workers and jobs added.
 api::ScalableApp withExistingWorkloads(api::ScalableApp spec, const Observed& observed);
 
-// Removes from a tier's intents everything that would start a pod of the candidate.
+// Removes everything that would start a pod of the new release from a tier's planned changes.
 void leaveWorkloadsUnchanged(const Tier& tier, const Observed& observed, TierIntents& intents);
 
 // Returns the tiers from which nothing may be removed, because the running pods may need them.

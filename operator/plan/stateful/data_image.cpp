@@ -34,8 +34,8 @@ bool hasTemplateOf(const base::Json& pod, const base::Json& set) {
                base::viewAt(set, "/spec/template/spec/containers/0/image");
 }
 
-// Returns the image that a member runs, or "" if it is unknown. The template's image name is
-// preferred, because a webhook may have replaced the pod's with a digest.
+// Returns the image that the pod runs, or "" if it is unknown. The name in its StatefulSet is
+// preferred, because a webhook may have replaced the tag in the pod with a digest.
 std::string imageOfMember(const base::Json& pod, const Observed& observed) {
     const auto name = base::textAt(pod, "/metadata/name");
     const auto* set = findChild(observed, "StatefulSet", name.substr(0, name.rfind('-')));
@@ -58,8 +58,9 @@ std::map<std::string, std::string> imagesOfReadyMembers(const Observed& observed
     return out;
 }
 
-// Returns the images that the tier's data was used with, newest first. Of the members that are not
-// ready, only a first member's PVC counts, because others may be left from an old scale-down.
+// Returns the images that last ran on the tier's data, highest version first. They come from the
+// ready pods. If pod 0 is not ready, its image is read from its PVC's annotation. Other PVCs are
+// ignored, because they may be left over from a scale-down.
 std::vector<std::string> dataImagesOf(const Observed& observed, const std::string& tier) {
     auto images = imagesOfReadyMembers(observed, tier);
     for (const auto* claim : volumesOf(observed, tier)) {
@@ -90,9 +91,8 @@ std::optional<KeptImage> imageToKeep(const Observed& observed, const std::string
                                      const std::string& wanted, const ImageStep& stepTo,
                                      bool hasData) {
     auto data = dataImagesOf(observed, tier);
-    // Without a record, no member has been ready since an operator before 0.8, so the template's
-    // default image counts. An image from the spec does not, because it may be the mistake that is
-    // being reverted.
+    // Operators before 0.8 recorded no image on the PVCs. Assume then that the pod template's image
+    // wrote the data, unless the user chose that image: it may be a mistake that never ran.
     if (const auto* set = firstStatefulSetOf(observed, tier);
         data.empty() && hasData && set != nullptr && !hasNamedImage(*set)) {
         data.push_back(imageInputOf(*set));
@@ -108,8 +108,8 @@ std::optional<KeptImage> imageToKeep(const Observed& observed, const std::string
     if (step.empty()) {
         return std::nullopt;
     }
-    // The template's image is preferred, because it restarts nothing and lets a running rollout
-    // continue.
+    // `wanted` cannot use the data. If the pod template's current image can, keep that one, which
+    // restarts no pod and lets a running rollout continue.
     const auto present = templateImageOf(observed, tier);
     const bool presentFits = !present.empty() && firstStepTo(present).empty();
     return KeptImage{.image = presentFits ? present : data.front(), .step = std::move(step)};

@@ -1,6 +1,6 @@
-// Keeps servers from getting a new default image that cannot use their stored data. The data's
-// image is the one on which a member was last ready, because a pod template may name one that never
-// started.
+// Keeps a tier from switching to a new default image that cannot use its stored data. The "data
+// image" is the image with which a pod was last ready. The pod template does not prove which image
+// wrote the data, because it may name one that never started.
 #pragma once
 
 #include <functional>
@@ -16,8 +16,8 @@ namespace plan {
 using ImageStep =
     std::function<std::string(const std::string& dataImage, const std::string& image)>;
 
-// Returns the image to keep instead of `wanted`, or nothing if `wanted` fits the data or there is
-// no data. Set `hasData` if the tier has other evidence that its members have run.
+// Returns the image to keep instead of `wanted`, or nothing if `wanted` can use the data or there
+// is no data. Set `hasData` if the tier is known to have data even if no PVC records an image.
 std::optional<KeptImage> imageToKeep(const Observed& observed, const std::string& tier,
                                      const std::string& wanted, const ImageStep& stepTo,
                                      bool hasData = false);

@@ -15,14 +15,14 @@ namespace {
 
 using base::Json;
 
-// The workload's annotations with the hashes of the inputs and of the rendered template. The
-// template hash begins with "RELEASE/", because after a rollback 0.8 preserves this annotation but
-// would drop a separate one.
+// These are annotations of a workload. kInputsHash holds the hash of the "inputs", the spec values
+// that shape the pods. kTemplateHash holds "<operator version>/<hash of the pod template>". The two
+// share one annotation, because a rollback to operator 0.8 would drop a new annotation.
 constexpr const char* kInputsHash = "scalableapp.dev/template-inputs";
 constexpr const char* kTemplateHash = "scalableapp.dev/template-hash";
 constexpr const char* kPending = "scalableapp.dev/restart-pending";
-// This annotation of a workload records that the spec named its image. A return to the default
-// image then counts as a change of the spec.
+// This annotation of a workload records that the spec set the image explicitly. Going back to the
+// default image then counts as a change of the spec.
 constexpr const char* kNamedImage = "scalableapp.dev/named-image";
 // This annotation of a pod template holds the last restart request that was carried out.
 constexpr const char* kRestartedAt = "scalableapp.dev/restarted-at";
@@ -66,7 +66,7 @@ std::string answeredRequest(const Json& workload) {
 }
 
 struct RecordedTemplate {
-    std::string release;  // empty if 0.8 or an earlier release wrote the record
+    std::string release;  // the operator's version; empty for 0.8 and earlier
     std::string hash;
 };
 
@@ -81,7 +81,7 @@ RecordedTemplate recordedTemplate(const Json& workload) {
 struct ImageInput {
     const char* name;
     const char* container;   // null: the first container
-    const char* annotation;  // records the input if the template differs, as with a digest
+    const char* annotation;  // records the image in the inputs if the template's differs
 };
 
 constexpr std::array<ImageInput, 2> kImageInputs{
@@ -113,8 +113,8 @@ void recordImageInputs(Json& set, const Json& inputs) {
     }
 }
 
-// Returns the inputs as they would be if the operator's default images were still those of
-// `running`.
+// Returns `inputs` with each default image replaced by the image of the workload `running`. A new
+// default image in the operator then does not count as a changed input, and restarts no pods.
 Json withRunningDefaults(Json inputs, const Json& running, bool imageIsDefault) {
     for (const auto& input : kImageInputs) {
         const bool isDefault =
@@ -169,7 +169,8 @@ void addDeclaredInputs(const api::ScalableApp& app, unsigned pods, Json& inputs)
         }
         return out;
     }();
-    // Hashed here, because `withKeptTemplate` drops empty values, which may differ from the default.
+    // Add the fields as one hash, because withKeptTemplate() drops empty inputs. Without the hash,
+    // a field that the user set to "" would look the same as a field left at its non-empty default.
     if (const auto fields = kByPods.at(pods).write(app); !fields.empty()) {
         inputs["spec"] = intentHash(fields);
     }
@@ -212,8 +213,9 @@ Json withKeptTemplate(Json set, const Json* running, const Json& inputs,
         return set;
     }
     const auto releaseBefore = templateRelease(*running);
-    // A stopped workload gets the new template if it is too old to manage, or if it is a pooler,
-    // which may name a bundle that the database's members no longer have.
+    // A workload at zero replicas gets the new template if its own is too old for this operator. So
+    // does a pooler at zero replicas (the only Deployment here), because the Patroni image in its
+    // old template may no longer match the database's.
     if (isScaledToZero(*running) &&
         (!isManageableRelease(releaseBefore) || base::viewAt(set, "/kind") == "Deployment")) {
         return set;
@@ -252,8 +254,9 @@ std::string templateRelease(const Json& workload) {
             return recorded;
         }
     }
-    // Release 0.8 records no version, but marks each template that it has kept from an earlier
-    // release as pending. Only the very first release recorded no inputs.
+    // No version is recorded, so operator 0.8 or earlier rendered the template. It is older than
+    // 0.8 if a restart is pending, because 0.8 then kept an earlier template. It is also older if
+    // the inputs hash is missing, because only the very first operator version wrote none.
     const bool lacksInputs = !annotationOf(workload, kHashAnnotation).empty() &&
                              annotationOf(workload, kInputsHash).empty();
     return restartPending(workload) || lacksInputs ? "" : "0.8.0";

@@ -15,53 +15,56 @@
 
 namespace plan {
 
-// The annotation of a workload that requests a restart. Each new value, a time, restarts the pods.
+// This annotation on a workload requests a restart. Each new value, a time, restarts the pods.
 inline constexpr const char* kRestartRequested = "scalableapp.dev/restart-requested";
 
-// The annotation of the database's pods with the version of the operator that chose their bundle.
+// An annotation of database pods. Its value is the operator version that chose their Patroni image.
 inline constexpr const char* kBundleAnnotation = "scalableapp.dev/bundle-of";
 
 // The oldest operator release from which this release can upgrade.
 inline constexpr const char* kPreviousRelease = "0.8";
 
-// Returns the inputs that all kept templates share. Empty values do not count, so a later release
-// can add an input that is empty by default. For a field with another default, add the input only
-// when its value differs from that default.
+// Returns the inputs that all servers have: the values whose change replaces the pod template. A
+// new input in a later operator version must not restart pods. Empty values are ignored for that
+// reason, and an input whose default is not empty must be left out while it has that default.
 base::Json templateInputs(const std::string& image, const api::Resources& resources,
                           const api::Overrides& overrides);
 
-// Adds the fields that are declared to restart `pods` (api/traits.h), if they differ from their
-// defaults. The caller adds the frozen fields.
+// Adds to `inputs` the spec fields whose traits (api/traits.h) say that a change restarts `pods`,
+// such as kPoolerPods. Fields with their default value are skipped. So are old fields with the
+// trait `frozen`: the caller adds those in their original format, so that the inputs' hash stays
+// the same.
 void addDeclaredInputs(const api::ScalableApp& app, unsigned pods, base::Json& inputs);
 
 // Whether the spec chooses the image of that tier.
 bool namesImage(const base::Json& spec, const std::string& tier);
 bool hasDefaultImage(const api::ScalableApp& app, const std::string& tier);
 
-// The key of the input that marks "image" as a default. A new default image comes from the operator
-// instead of the spec, so it also waits for a restart.
+// The key in `inputs` that is true if the image is the operator's default. A changed default does
+// not count as a changed input, so the pods get the new image only at their next restart.
 inline constexpr const char* kImageIsDefault = "imageIsDefault";
 
-// Returns the value of kImageIsDefault for a data tier. It is null for a tier that runs only for an
-// earlier release and is no longer in the spec. The workload's own annotation then decides.
+// Returns the value of kImageIsDefault for a data tier, or null if the spec no longer has the tier.
+// With null, withKeptTemplate() reads the value from the running workload's annotation.
 base::Json imageIsDefaultInput(const api::ScalableApp& app, const std::string& tier,
                                bool imageIsDefault);
 
 base::Json pairsAsInput(const std::vector<api::NameValue>& pairs);
 
-// Returns `set` with the template of `running` instead of its own, unless `inputs` changed or a
-// restart was requested. The server has to be the template's first container. `release` is the
-// operator version whose programs the template of `set` runs.
+// Returns the planned workload `set` with the pod template of the existing one, `running`, unless
+// `inputs` changed or a restart was requested. The server has to be the template's first container.
+// `release` is the operator version whose programs the planned template runs.
 base::Json withKeptTemplate(base::Json set, const base::Json* running, const base::Json& inputs,
                             const std::string& release = base::version());
 
 // Returns `workload` with the latest restart request of `running` on its pod template.
 base::Json withRequestedRestart(base::Json workload, const base::Json* running);
 
-// Returns the first container's image as it was given, with its tag even if it also has a digest.
+// Returns the first container's image as the inputs named it. That name keeps its tag even if it
+// also has a digest.
 std::string imageInputOf(const base::Json& set);
 
-// Whether the spec chose the image of that workload.
+// Whether the workload's image was named in the spec, and so is not the operator's default.
 bool hasNamedImage(const base::Json& set);
 
 // True for a workload whose template is older than the one that the operator would give it.
@@ -73,10 +76,10 @@ std::string templateRelease(const base::Json& workload);
 // Whether an operator before `release` rendered the workload's template.
 bool templatePredates(const base::Json& workload, const std::string& release);
 
-// Whether this operator can manage pods of that version, which is true from the previous release on.
+// Whether this operator can manage pods created by version `release`: kPreviousRelease or later.
 bool isManageableRelease(const std::string& release);
 
-// Whether the workload has no pods and asks for none.
+// Whether the workload has no pods and `spec.replicas` is 0.
 bool isScaledToZero(const base::Json& workload);
 
 // Returns the command that carries out the tier's pending restart.

@@ -1,6 +1,6 @@
-// A replicated set of servers: a database cluster, a Redis set or the brokers. A tier describes
-// each of its sets with a MemberSet, and observes and updates it with the functions here. A SetView
-// points into `observed`.
+// A replicated set of servers: a database cluster, a Redis set or the RabbitMQ brokers. A tier
+// describes each of its sets with a MemberSet, and observes and updates it with the functions here.
+// A SetView holds pointers into the Observed that observeSet() was given.
 #pragma once
 
 #include <cstdint>
@@ -22,8 +22,8 @@ struct MemberSet {
     int64_t size = 0;        // the number of members that the spec asks for
     int64_t storageGiB = 0;  // 0: the members have no PVCs
     std::string storageClass = {};
-    // Labels that are added to the tier's selector. Selectors are immutable, so a released kind of
-    // set cannot get more labels.
+    // Labels that are added to the tier's selector. Selectors are immutable, so never add a label
+    // to a kind of set that already exists in users' clusters.
     base::Json labels = base::Json::object();
 };
 

@@ -1,5 +1,5 @@
-// Work on a MemberSet that takes several steps, such as a switchover. Its state is in
-// `status.operations`, so any operator process can resume it.
+// An operation is work on a set of server pods that takes several steps, such as a switchover. Its
+// state is in `status.operations`, so any operator process can resume it.
 //
 //   auto recorded = plan::recordedOperation(app, set.name);
 //   Progress progress = plan::advance(recorded, nextStepOf(recorded, cluster), now);
@@ -26,7 +26,7 @@ using api::OperationStep;
 
 struct Progress {
     std::optional<Operation> operation;  // the state to record in the status
-    bool mayAct = false;                 // the step is already in the stored status
+    bool mayAct = false;                 // whether the step is saved, and so may be carried out
     bool justEnded = false;
 
     bool running() const { return operation && operation->running(); }
@@ -37,17 +37,17 @@ std::optional<Operation> recordedOperation(const api::ScalableApp& app, const st
 // Returns an operation that begins at `now` and fails after `timeout`.
 Operation begun(Operation operation, base::WallTime now, std::chrono::seconds timeout);
 
-// Combines the `recorded` state with `next`, the state that the operation's own logic derived from
-// it. An operation that is past its deadline fails here.
+// Decides what to record and whether to act. `recorded` is the operation in the status, and `next`
+// is the state that the caller wants next. An operation past its deadline is marked as failed.
 Progress advance(const std::optional<Operation>& recorded, std::optional<Operation> next,
                  base::WallTime now);
 
 // Adds the operation to the status, with an event when it ends and a requeue for its deadline.
 void report(const Progress& progress, base::WallTime now, TierState& out);
 
-// Adds work that the set's pods carry out and record themselves, such as a move of a shard, to
-// `status.operations`. The item has no deadline. Its `set` is "SET/kind", so that it does not replace
-// the set's own operation, and an older operator does not try to resume it.
+// Adds work that the pods run by themselves, such as a shard move, to `status.operations`, without
+// a deadline. The entry is listed under the name "SET/KIND" instead of the set's own name. That way
+// it does not replace the set's operation, and an older operator does not try to resume it.
 void reportObserved(const api::ScalableApp& app, Operation work, base::WallTime now,
                     TierState& out);
 

@@ -34,7 +34,7 @@ std::optional<std::string> ownerEntryIn(const Json& claim, const Json& set) {
 std::vector<Patch> retentionPatches(const api::ScalableApp& app, const Json& set,
                                     const Observed& observed) {
     std::vector<Patch> out;
-    // A Redis StatefulSet that was restored from a backup may have `whenScaled: Delete`.
+    // Reset `whenScaled: Delete`, which a Redis StatefulSet restored from a backup may have.
     if (base::viewAt(set, kWhenScaled) == "Delete") {
         const Json retain{{"op", "replace"}, {"path", kWhenScaled}, {"value", "Retain"}};
         out.push_back(patchOf(set, {retain}));
@@ -47,8 +47,8 @@ std::vector<Patch> retentionPatches(const api::ScalableApp& app, const Json& set
         const Json retain{{"op", "replace"}, {"path", kWhenDeleted}, {"value", "Retain"}};
         out.push_back(patchOf(set, {retain}));
     }
-    // The owner references are removed here, because the StatefulSet controller releases only the
-    // PVCs that have a pod.
+    // Remove the PVCs' owner references, so that the PVCs outlive the StatefulSet. The policy
+    // Retain is not enough, because Kubernetes then updates only the PVCs that have a pod.
     for (const auto& child : observed.children) {
         if (const auto entry = ownerEntryIn(child, set)) {
             const Json release{{"op", "remove"}, {"path", *entry}};

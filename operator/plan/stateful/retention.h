@@ -1,6 +1,6 @@
-// Controls which PVCs Kubernetes deletes with a StatefulSet. Kubernetes uses the live object's
-// policy, so a StatefulSet that is no longer applied has to be patched for `deletionPolicy: Retain`
-// before it is deleted.
+// Controls which PVCs Kubernetes deletes with a StatefulSet. Once a tier is removed from the spec,
+// the operator no longer updates its StatefulSet, whose PVC retention policy may then be outdated.
+// To honor `deletionPolicy: Retain`, the operator patches that policy before the deletion.
 #pragma once
 
 #include <cstdint>
@@ -14,7 +14,7 @@
 namespace plan {
 
 // Returns the patches that must be applied before the StatefulSet is deleted. There are none if the
-// deletion would keep at least what `deletionPolicy` asks for.
+// deletion would already keep every PVC that `deletionPolicy` wants kept.
 std::vector<Patch> retentionPatches(const api::ScalableApp& app, const base::Json& set,
                                     const Observed& observed);
 

@@ -13,8 +13,8 @@ namespace {
 constexpr const char* kEvictableVolumes =
     "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes";
 
-// Lists the operator's own emptyDir volumes. They are matched by name, because a volume from
-// `overrides` may hold data that the user wants to keep.
+// Lists the emptyDir volumes that the operator itself adds. Other emptyDir volumes come from the
+// user's `overrides`, and are left out because they may hold data that the user wants to keep.
 std::string scratchVolumesOf(const base::Json& pod) {
     std::vector<std::string> names;
     for (const auto& volume : base::arrayAt(pod, "/spec/volumes")) {

@@ -1,6 +1,6 @@
-// cluster-autoscaler keeps the node of a pod that has an emptyDir on disk, unless an annotation
-// lists the volume as safe to lose. The operator annotates the pods instead of their template, so
-// that the annotation reaches running members and follows the size of their set without a restart.
+// Lets cluster-autoscaler evict StatefulSet pods that have an emptyDir on disk. It does so only if
+// an annotation lists the volume as safe to lose. The annotation depends on the number of replicas,
+// so it is set on the pods: in their template, a change would restart them.
 #pragma once
 
 #include <vector>
@@ -9,8 +9,8 @@
 
 namespace plan {
 
-// Returns the annotation patches for the members of all StatefulSets. A set's only member gets no
-// annotation and keeps its node, because its eviction would be an outage.
+// Returns the annotation patches for the pods of all StatefulSets. The pod of a one-pod StatefulSet
+// gets no annotation, so its node is not removed: evicting that pod would be an outage.
 std::vector<AnnotationPatch> scratchVolumeAnnotations(const Observed& observed);
 
 }  // namespace plan

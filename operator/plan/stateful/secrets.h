@@ -1,9 +1,8 @@
-// The Secrets of an application's data tiers. The operator creates them once, and may not read
-// them.
+// The Secrets of an application's data tiers. The operator creates them once, and cannot read them.
 //
-// A value may contain "${password:PURPOSE}". Passwords are derived from the operator's key, the
-// application's namespace and name, and the purpose. So a deleted Secret comes back unchanged, and
-// still fits the data. A rotated one comes back with a new password (plan/rotated_logins.h).
+// "${password:PURPOSE}" in a value is replaced with a password derived from the operator's key, the
+// application's namespace and name, and the purpose. So a deleted Secret is recreated with the same
+// password. After `kubectl scalableapp rotate`, it gets a random one (plan/rotated_logins.h).
 #pragma once
 
 #include <map>
@@ -14,8 +13,8 @@
 
 namespace plan {
 
-// Whether the Secret may have to be created: its workload does not exist yet, or a pod is waiting
-// for the Secret. A workload is created only after its Secrets.
+// Whether the Secret may be missing. The operator cannot read Secrets, so it looks for two signs: a
+// pod is waiting for the Secret, or `workload`, which is created after the Secret, does not exist.
 bool secretMayBeMissing(const Observed& observed, const std::string& workloadKind,
                         const std::string& workload, const std::string& secret);
 

@@ -1,8 +1,8 @@
-// The StatefulSet and the PodDisruptionBudget of a MemberSet.
+// The StatefulSet and the PodDisruptionBudget of a MemberSet (a group of replicated servers).
 //
-// Members start in parallel. With an ordered start after a total outage, one broken member would
-// keep the others down. The operator replaces members itself, because only the tier knows a safe
-// order.
+// The pods start in parallel. With an ordered start after a total outage, one broken pod would keep
+// the others down. The update strategy is OnDelete: the operator replaces the pods itself, because
+// the safe order depends on the kind of server.
 #pragma once
 
 #include <cstdint>
@@ -18,11 +18,11 @@ namespace plan {
 struct StatefulSetSpec {
     int64_t replicas = 0;  // can exceed the set's size during a scale-down
     base::Json pod;        // the pod template; its labels include the set's selector
-    // Whether running members keep their template (kept_template.h). Set it to false if they never
-    // worked.
+    // Whether the pods keep their running template across operator upgrades (kept_template.h). Set
+    // it to false for pods that have never worked.
     bool keepsTemplate = true;
-    // Every value that shapes `pod` and does not come from the operator's code: templateInputs(),
-    // and what the tier adds to it.
+    // The settings that `pod` is built from, such as the image: templateInputs() plus any that the
+    // tier adds. When they change, the pods get the new template even with `keepsTemplate`.
     base::Json inputs = base::Json::object();
 };
 

@@ -1,5 +1,5 @@
-// The PVCs of a MemberSet, which grow when the spec asks for more and never change otherwise. A
-// StatefulSet's claim templates are immutable, so the operator patches the PVCs instead.
+// The PVCs of a tier's StatefulSet. They grow when the spec asks for more, and never change
+// otherwise. The claim templates are immutable, so the operator patches the PVCs instead.
 #pragma once
 
 #include <optional>

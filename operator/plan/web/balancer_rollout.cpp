@@ -16,23 +16,25 @@ namespace {
 using base::Json;
 
 constexpr int64_t kLongestDnsCacheSeconds = 30;
-// The time for an annotation to reach a balancer, or for the EndpointSlices and the next DNS query.
+// The time for a load balancer to learn of a new web pod, from an annotation or from DNS.
 constexpr int64_t kDiscoverySeconds = 2;
 
 bool replacesWebPods(const Json& wanted, const Json& present) {
-    // Resources are ignored, as they may be changed in place. Otherwise the replica counts show the
-    // rollout.
+    // The templates are compared without CPU and memory, which can be resized in place. If a resize
+    // does replace pods, `updatedReplicas` below shows it.
     const Json podTemplate{
         {"spec", {{"template", withoutResources(wanted.at("spec").at("template"))}}}};
-    // Right after a write, the replica counts still describe the previous template.
+    // A `minReadySeconds` shows that outlastOldBalancers() is slowing a rollout. Keep that up until
+    // no old pod is left. `updatedReplicas` alone is not enough, because right after an update it
+    // still describes the previous template.
     const bool isDelayed = countAt(&present, "/spec/minReadySeconds") > 0;
     return (isDelayed && !hasOnlyCurrentPods(present)) ||
            countAt(&present, "/status/updatedReplicas") < countAt(&present, "/status/replicas") ||
            differs(podTemplate, present);
 }
 
-// Returns the longest drain time of any existing or planned balancer. The edit that causes the
-// rollout may also lower `loadBalancer.drainSeconds` or remove the tier.
+// Returns the longest drain time of any existing or planned load balancer, in seconds. Existing
+// pods count too, because the spec may just have lowered `drainSeconds` or removed the tier.
 int64_t longestBalancerDrain(const api::ScalableApp& app, const Observed& observed) {
     int64_t out = app.loadBalancer.proxyDrainSeconds();
     for (const auto* child : childrenOf(observed, kBalancerTier)) {
@@ -54,7 +56,8 @@ void outlastOldBalancers(const api::ScalableApp& app, const Observed& observed, 
     }
     const int64_t seconds =
         std::min(longestBalancerDrain(app, observed), kLongestDnsCacheSeconds) + kDiscoverySeconds;
-    // A rollout has up to four steps. Together, their waits take at most half of its deadline.
+    // With 25 % surge, a rollout has up to four rounds, and each waits `minReadySeconds`. At an
+    // eighth of the progress deadline each, the four waits take at most half of that deadline.
     deployment["spec"]["minReadySeconds"] = std::min(seconds, app.progressDeadlineSeconds / 8);
 }
 

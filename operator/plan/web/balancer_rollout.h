@@ -9,8 +9,8 @@
 
 namespace plan {
 
-// Sets `minReadySeconds` of the planned Deployment while both rollouts last. An old web pod then
-// stays until each terminating balancer has drained or has found the new pod in DNS.
+// Sets `minReadySeconds` of the planned web Deployment while web pods and load balancers both roll
+// out. An old web pod then stays until each terminating balancer has drained or found the new pod.
 void outlastOldBalancers(const api::ScalableApp& app, const Observed& observed,
                          base::Json& deployment);
 

@@ -24,8 +24,8 @@ using ConnectionsByAddress = std::map<std::string, int64_t>;
 
 constexpr const char* kConnectionsPoll = "web/connections";
 
-// Adds the reported database connections by client address. Behind a service mesh, no address
-// matches a pod.
+// Adds the connection counts in a pod's response to GET /clients to `out`, by client address. With
+// a service mesh, these are not the client pods' addresses, so the counts will match no pod.
 void addConnectionsIn(const PodAnswer& answer, ConnectionsByAddress& out) {
     constexpr int64_t kMostOfOneAddress = 100'000;
     const auto body = base::parseJson(answer.body);
@@ -62,8 +62,8 @@ std::vector<PodRequest> connectionPolls(const api::ScalableApp& app, const Obser
             return pod->at("metadata").at("labels").value(api::kRoleLabel, "") != "primary";
         });
     }
-    // A change in any pooler's highest count causes a reconcile, because a pod's connections are
-    // spread over the poolers.
+    // The poller triggers a reconcile when `digest` changes: here, the highest connection count of
+    // any client. All poolers are polled, because a client's connections are spread over them.
     const auto digest = [](const PodAnswer& answer) {
         ConnectionsByAddress connections;
         addConnectionsIn(answer, connections);
@@ -97,8 +97,9 @@ void reportConnections(const api::ScalableApp& app, const Observed& observed, Ti
     const int64_t web = out.settled ? mostConnectionsOfAPod(connections, observed, kWebTier) : 0;
     if (web > 0) {
         const int64_t workers = mostConnectionsOfAPod(connections, observed, "workers");
-        // An autoscaler adds pods only under load. Without an autoscaler, the count never grows
-        // with the load, so every count is treated as one under load.
+        // `unloaded` is the number of web pods without load. If more are ready, the autoscaler has
+        // added pods, so this measurement was taken under load. Without an autoscaler, load is
+        // assumed.
         const int64_t unloaded =
             std::max(leastPods(app), status.scaling->scheduleMinReplicas.value_or(0));
         record = api::PodConnections{

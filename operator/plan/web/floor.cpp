@@ -22,16 +22,16 @@ namespace plan {
 namespace {
 
 constexpr std::chrono::seconds kDoublingPeriod{15};
-// How long scaling stays on hold after the cause has ended, so that the requests that piled up can
-// drain and leave the mean.
+// How long scaling up stays blocked after the blocking problem, such as a database outage, has
+// ended. In that time, the piled-up requests finish and drop out of the moving average.
 constexpr auto kHoldAfterCause = Gauge::kMeanOver + std::chrono::seconds(5);
 constexpr std::chrono::seconds kCheckHoldEvery{3};
-// The least time for which a surge's pods stay, even without a stabilization window, so that the
-// mean of the requests in flight can catch up.
+// The minimum time to keep the pods that were added for a traffic surge, even without a
+// stabilization window. The moving average of the requests in flight needs this time to catch up.
 constexpr std::chrono::seconds kSurgeKeptAtLeast{30};
 
-// The settings for scaling by requests. The struct has no references, as a poll's digest keeps a
-// copy.
+// The settings for scaling by requests. The struct holds no references, because a polling callback
+// keeps a copy of it.
 struct RequestTarget {
     int64_t perPod;
     int64_t least;
@@ -44,8 +44,8 @@ struct RequestTarget {
     bool isExceededBy(const Level& level) const {
         return level.mean > static_cast<double>(perPod * most);
     }
-    // Returns the next floor, which rises with the mean of the requests and falls only with their
-    // peak.
+    // Returns the next floor (minimum pod count). The floor rises with the mean number of requests
+    // in flight, but falls only as far as their recent peak allows.
     int64_t nextFloor(int64_t floor, const Level& level) const {
         return std::max(podsFor(level.mean),
                         level.peak ? std::min(floor, podsFor(*level.peak)) : floor);
@@ -58,8 +58,9 @@ RequestTarget requestTargetOf(const api::ScalableApp& app) {
             .most = app.web.autoscaling->maxReplicas};
 }
 
-// Returns the scaling status of the last plan. If the status is lost, the autoscalers' annotation
-// has the floor. Tier::recover cannot restore it, because creating `status.web` would hide the loss.
+// Returns the previous scaling status. If the status was lost, the minimum pod count is read from
+// an annotation on the autoscalers. Tier::recover, the usual place for this, cannot do it. It would
+// have to create `status.web`, whose absence tells the other tiers that the status was lost.
 api::Part<api::ScalingStatus> lastScaling(const api::ScalableApp& app, const Observed& observed) {
     auto out = app.status.web->scaling;
     if (!app.status.web && app.scalesByRequests()) {
@@ -84,7 +85,7 @@ int64_t desiredWebPods(const Observed& observed) {
     return out;
 }
 
-// Returns the hold on the floor, which is absent if the floor may rise.
+// Returns the problem that blocks scaling up, or an empty value if more pods may be added.
 api::Part<api::ScalingHold> currentHold(const api::ScalableApp& app, const Observed& observed,
                                         int64_t pods) {
     if (auto hold = scalingHold(app, observed, pods)) {
@@ -101,8 +102,8 @@ api::Part<api::ScalingHold> currentHold(const api::ScalableApp& app, const Obser
     return out;
 }
 
-// Returns the floor, raised towards `wanted`. Every rise restarts kDoublingPeriod, so that the
-// floor at most doubles in any 15 s, except in a surge.
+// Returns the floor (minimum pod count), raised towards `wanted`. It at most doubles in any 15 s
+// (kDoublingPeriod, counted anew from each rise). Only a traffic surge can raise it faster.
 int64_t riseTowards(int64_t wanted, const std::optional<Surge>& surge, const api::ScalableApp& app,
                     const Observed& observed, WebFloor& out) {
     const int64_t floor = lastRequestFloor(app, observed);
@@ -120,7 +121,7 @@ int64_t riseTowards(int64_t wanted, const std::optional<Surge>& surge, const api
     int64_t raised = std::max(floor, std::min(wanted, 2 * from));
     if (surge) {
         raised = std::max(raised, surge->pods);
-        from = std::max(from, raised / 2);  // the surge's pods get a whole period to start
+        from = std::max(from, raised / 2);  // the surge uses up this period's doubling
         status.surge = api::Surge{observed.now, surge->podRequestsPerMinute};
     }
     if (raised > floor) {
@@ -133,7 +134,8 @@ int64_t riseTowards(int64_t wanted, const std::optional<Surge>& surge, const api
     return raised;
 }
 
-// Returns true while the floor must not fall, because the peak does not show the last surge yet.
+// Returns true while the minimum pod count must not fall after a traffic surge, because the
+// measured peak of the requests does not include that surge yet.
 bool keepLastSurge(const api::ScalableApp& app, const Observed& observed, WebFloor& out) {
     const auto& surge = app.status.web->scaling->surge;
     const auto kept =
@@ -170,7 +172,8 @@ int64_t requestFloor(const api::ScalableApp& app, const Observed& observed, WebF
     const int64_t floor =
         wanted > before || surge ? riseTowards(wanted, surge, app, observed, out) : wanted;
     if (floor != before) {
-        // The plan is repeated soon, because the poll's digest still uses the old floor.
+        // Plan again soon, because the background polls compare the load with the old floor until
+        // the next reconcile.
         sooner(out.requeueAfter, std::chrono::seconds(1));
     }
     return floor;
@@ -279,8 +282,8 @@ void reportFloor(const api::ScalableApp& app, const Observed& observed, TierStat
 }
 
 std::vector<PodRequest> floorPolls(const api::ScalableApp& app, const Observed& observed) {
-    // Nothing is polled in maintenance. The floor then stays, so the pods are still there
-    // afterwards.
+    // The load is not polled in maintenance mode. The minimum pod count therefore stays unchanged,
+    // and the pods are still there when the maintenance ends.
     if (!app.scalesByRequests() || app.maintenance.enabled) {
         return {};
     }

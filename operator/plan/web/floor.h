@@ -1,5 +1,5 @@
-// Scaling by requests and by schedule. The autoscaler still follows CPU. The operator only raises
-// its `minReplicas` to a computed "floor", which needs no metrics adapter.
+// Scales the web pods by concurrent requests and by schedule. The HorizontalPodAutoscaler still
+// follows CPU. The operator raises its `minReplicas` to a "floor", so no metrics adapter is needed.
 #pragma once
 
 #include <chrono>
@@ -13,7 +13,8 @@
 
 namespace plan {
 
-// The type of the condition, which exists only while True, and the reason of its warning and event.
+// The type of a condition that exists only while scaling up is blocked because more web pods would
+// not help. "ScalingHeld" is also the reason of the matching warning and event.
 inline constexpr const char* kScalingHeld = "ScalingHeld";
 inline constexpr const char* kRequestsGauge = "web/requests";
 
@@ -28,10 +29,10 @@ struct WebFloor {
 // Returns whether the application scales by requests or has scaling schedules.
 bool hasFloor(const api::ScalableApp& app);
 
-// Returns the current floor, or nothing unless hasFloor() is true.
+// Returns the current floor (minimum number of web pods), or nullopt if hasFloor() is false.
 std::optional<WebFloor> floorOf(const api::ScalableApp& app, const Observed& observed);
 
-// Returns one zone's part of the floor, which is 0 for a lost zone.
+// Returns one zone's share of the minimum number of web pods. The share of a lost zone is 0.
 int64_t shareOfFloor(const api::ScalableApp& app, const WebFloor& floor, const Handover& handover,
                      const WebGroup& group);
 
@@ -39,8 +40,8 @@ int64_t shareOfFloor(const api::ScalableApp& app, const WebFloor& floor, const H
 // from 30 8 * * 1-5 UTC".
 std::string floorRules(const api::ScalableApp& app);
 
-// Returns whether the requests need more than `maxReplicas` pods, and more pods would help
-// (hold.h).
+// Returns true if the current requests need more than `maxReplicas` pods, and no other bottleneck
+// (hold.h) would make more pods useless.
 bool requestsNeedMorePods(const api::ScalableApp& app, const Observed& observed);
 
 void reportFloor(const api::ScalableApp& app, const Observed& observed, TierState& out);

@@ -21,7 +21,7 @@ using api::ScalingHold;
 
 constexpr const char* kWaitsPoll = "web/waits";
 
-// Returns the sum of the figure at `pointer` over all database members and poolers that report it.
+// Sums the number at the JSON pointer `pointer` over the responses of all database and pooler pods.
 int64_t waitingFor(const char* pointer, const Observed& observed) {
     constexpr int64_t kMostOfOnePod = 1'000'000;
     int64_t out = 0;
@@ -33,8 +33,8 @@ int64_t waitingFor(const char* pointer, const Observed& observed) {
     return out;
 }
 
-// Returns whether `child` is a ready database member. The owner is checked, because these tiers
-// also have pods of Jobs.
+// Returns whether `child` is a ready PostgreSQL pod. The owner must be a StatefulSet, because the
+// database tiers also have pods of Jobs.
 bool isReadyMember(const base::Json& child) {
     const auto tier = tierOf(child);
     return (tier == kDatabaseTier || tier.starts_with(kShardingTier)) &&
@@ -96,8 +96,8 @@ std::optional<ScalingHold> scalingHold(const api::ScalableApp& app, const Observ
     if (unfinishedMigration(observed) != nullptr) {
         return ScalingHold{kMigrationTier, "MigrationRunning", "it is still running"};
     }
-    // Full slots matter only without a pooler, which keeps its connections however many pods there
-    // are.
+    // Used-up connection slots block scaling only if there is no pooler. A pooler keeps its
+    // database connections regardless of the number of web pods.
     if (databaseSlotsAreFull(app, observed) && !app.database->pooler) {
         return ScalingHold{
             kDatabaseTier, "TooManyConnections",
@@ -110,7 +110,7 @@ std::optional<ScalingHold> scalingHold(const api::ScalableApp& app, const Observ
         return ScalingHold{kDatabaseTier, "LockWaits",
                            "sessions wait for locks; " + advise + " shows who holds them"};
     }
-    // The threshold is a tenth of the clients, because a large tier always has a few that wait.
+    // Block scaling only if at least a tenth of the clients wait. In a large tier a few always do.
     if (const auto waiting = waitingFor("/clientsWaiting", observed);
         waiting > 0 && waiting * 10 >= waitingFor("/clients", observed)) {
         const bool hasShards = app.database && app.database->sharding;

@@ -1,5 +1,6 @@
-// Finds a reason why more web pods would not help although requests pile up. The floor of the
-// autoscaler (floor.h) does not rise while there is such a reason.
+// Finds a reason why more web pods would not help although requests pile up, such as a database
+// outage. The operator then does not raise the autoscaler's minimum, as it otherwise does under
+// load (floor.h).
 #pragma once
 
 #include <cstdint>
@@ -11,12 +12,12 @@
 
 namespace plan {
 
-// Returns the polls for waiting database sessions. Their responses cause no reconcile, because they
-// matter only when the floor is about to rise.
+// Returns the requests that ask pods how many database sessions are waiting. The responses cause no
+// reconcile, because the counts matter only when the operator is about to add web pods.
 std::vector<PodRequest> holdPolls(const api::ScalableApp& app, const Observed& observed);
 
-// Returns the reason, if any. Its message has no figures, which would cause a status write at every
-// reconcile.
+// Returns the reason why more web pods would not help, if there is one. Its message contains no
+// measurements, because changing numbers would cause a status write at every reconcile.
 std::optional<api::ScalingHold> scalingHold(const api::ScalableApp& app, const Observed& observed,
                                             int64_t webPods);
 

@@ -19,11 +19,12 @@ namespace {
 
 using base::Json;
 
-// An annotation "READY@TIME" with the number of ready pods when this rollout first found the slots
-// full. The current number cannot be used, because each removed pod would allow the next removal.
+// The Deployment's annotation "COUNT@TIME". At TIME, the rollout to the pooler first found all
+// database connections in use, and COUNT web pods were ready. At most half of COUNT may be stopped
+// to free connections. COUNT is stored because the number of ready pods falls with each stop.
 constexpr const char* kFullSlotsAnnotation = "scalableapp.dev/full-slots";
-// The time between removals of old pods. In that time, a pod drains, the pooler takes its slots,
-// and a new pod gets its next readiness probe.
+// The time between removals of old web pods. In that time, an old pod drains, the pooler takes the
+// freed database connections, and a new pod gets its next readiness probe.
 constexpr std::chrono::seconds kBetweenOldPods{30};
 
 struct FullSlots {
@@ -80,10 +81,11 @@ bool freeSlotsForPooler(const api::ScalableApp& app, const WebGroup& group,
     if (!areFull || going <= 0) {
         return false;
     }
-    // Kubernetes counts the pods that are missing or unready against `maxUnavailable` too.
+    // Kubernetes counts missing and unready pods as unavailable too. So `maxUnavailable` is not
+    // `going`, but the replica count minus the ready pods that must stay.
     const int64_t staying = full.readyPods - going;
-    // If this plan scales down, the lower count applies, or pods that have to stay would be
-    // removed.
+    // If this reconcile scales down, use the lower replica count. With the higher count,
+    // `maxUnavailable` would be too large, and pods that must stay would be removed.
     const int64_t replicas =
         std::min<int64_t>(countAt(present, "/spec/replicas"), std::max(group.most, group.count));
     deployment["spec"]["strategy"]["rollingUpdate"]["maxUnavailable"] =

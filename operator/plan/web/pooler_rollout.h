@@ -1,6 +1,7 @@
-// The rollout that moves the web pods to a new pooler while they hold every connection slot of the
-// database. A new pod may need a connection to become ready, while the old pods wait for that pod.
-// To break this deadlock, some old pods stop first.
+// Breaks a deadlock in the rollout that moves the web pods to a new pooler. The old pods may hold
+// every connection slot of the database, so that no new pod can connect and become ready.
+// Kubernetes, in turn, stops no old pod until a new one is ready. So some old pods are stopped
+// first.
 #pragma once
 
 #include "api/scalable_app.h"
@@ -10,10 +11,10 @@
 
 namespace plan {
 
-// Raises `maxUnavailable` of the planned Deployment. One ready pod stops at once, and another every
-// 30 s while the slots stay full and no new pod is ready. Half of the ready pods always stay.
-// Returns true if the value was raised. The autoscaler must then keep its count, or more pods would
-// stop.
+// Raises `maxUnavailable` of the planned Deployment, so that old pods stop and free their database
+// connections. One stops at once, and another every 30 s while no connection is free and no new pod
+// is ready. At most half of the ready pods stop. Returns true if the value was raised. It is
+// computed from the replica count, so the caller must then keep the autoscaler from changing that.
 bool freeSlotsForPooler(const api::ScalableApp& app, const WebGroup& group,
                         const Observed& observed, base::Json& deployment, TierIntents& out);
 

@@ -1,4 +1,4 @@
-// Events for the releases of the web tier, which the live page and `kubectl describe` show.
+// Kubernetes Events for web releases, which `kubectl describe` and the plugin's web page show.
 #pragma once
 
 #include <string>
@@ -8,8 +8,8 @@
 
 namespace plan {
 
-// Records the release and adds its events. `out.settled` must already be set. `templateImage` is
-// the Deployments' image, which differs from the spec's until the migration is done.
+// Records the rolled-out image in the status, and adds events. `out.settled` must already be set.
+// `templateImage` is the Deployments' image, which lags the spec's until the migration is done.
 void reportRelease(const api::ScalableApp& app, const std::string& templateImage, TierState& out);
 
 }  // namespace plan

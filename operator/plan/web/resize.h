@@ -21,9 +21,9 @@
 
 namespace plan {
 
-// An annotation with the state of a resize. "InPlace DIGEST TIME" identifies the wanted resources
-// and the start. "Abandoned" means that a rollout took over, and pods may still have an infeasible
-// resize.
+// An annotation with the state of a resize. "InPlace DIGEST TIME" holds a hash of the wanted
+// resources and the start time. "Abandoned" means that an ordinary rollout took over, and that pods
+// may still have a resize request that their node cannot satisfy.
 inline constexpr const char* kResizeAnnotation = "scalableapp.dev/resize";
 
 struct Resize {

@@ -26,7 +26,8 @@ bool cpuNeedsMorePods(const Observed& observed) {
     });
 }
 
-// The messages have no figures of the load, which would cause a status write at every reconcile.
+// Warns of limits on the number of web pods. The messages omit the current load, because changing
+// numbers would cause a status write at every reconcile.
 void warnOfPodLimits(const api::ScalableApp& app, const Observed& observed, int64_t wanted,
                      TierState& out) {
     if (const auto limit = exceededPodLimit(app)) {

@@ -1,4 +1,4 @@
-// Warnings that the web tier cannot follow its load, now or at `maxReplicas`.
+// Warns if the web tier cannot scale up as far as its load needs, or as far as `maxReplicas`.
 #pragma once
 
 #include <cstdint>
@@ -7,7 +7,7 @@
 
 namespace plan {
 
-// Adds the warnings. `wanted` is the sum of the web Deployments' desired replicas.
+// `wanted` is the sum of the web Deployments' desired replicas.
 void warnOfScaling(const api::ScalableApp& app, const Observed& observed, int64_t wanted,
                    TierState& out);
 

@@ -50,7 +50,8 @@ ScheduledMinimum scheduledMinimum(const api::ScalableApp& app, const Observed& o
     ScheduledMinimum out;
     for (size_t i = 0; i < schedules.size(); ++i) {
         const auto zone = observed.timeZones.find(schedules[i].timeZone);
-        // The kubectl plugin loads no time zones, and uses the operator's result from the status.
+        // The zone is missing when this code runs in the kubectl plugin, which loads no time zones.
+        // Use the minimum that the operator stored in the status.
         if (zone == observed.timeZones.end()) {
             return {.replicas = app.status.web->scaling->scheduleMinReplicas.value_or(0)};
         }

@@ -16,10 +16,11 @@ inline constexpr const char* kInvalidSchedule = "InvalidSchedule";
 struct ScheduledMinimum {
     int64_t replicas = 0;  // 0 if no schedule is active
     std::optional<std::chrono::milliseconds> requeueAfter = {};
-    std::optional<Cause> problem = {};  // the error of the first invalid schedule, which is ignored
+    std::optional<Cause> problem = {};  // describes the first invalid schedule, if any
 };
 
-// Returns the current minimum. The application must have `web.autoscaling`.
+// Returns the minimum number of web pods that the schedules require now. Invalid schedules are
+// ignored. The application must have `web.autoscaling`.
 ScheduledMinimum scheduledMinimum(const api::ScalableApp& app, const Observed& observed);
 
 }  // namespace plan

@@ -15,12 +15,12 @@ namespace {
 
 constexpr double kSurgeFactor = 1.5;
 constexpr double kSurgeUtilization = 0.7;
-// The delay from a pod's readiness timestamp, which is rounded down, until the balancers' totals
-// include its responses.
+// The delay from a pod's readiness timestamp until the load balancers' counters include the pod's
+// responses. The delay allows for the timestamp being rounded down.
 constexpr std::chrono::seconds kUntilPodCounts{2};
 
-// Returns how many pods served during the measurement. A pod that served part of the time counts in
-// part.
+// Returns how many pods served while the request rates were measured. A pod that was ready for only
+// part of that time counts as a fraction.
 double podsThatServed(const Observed& observed) {
     double out = 0;
     for (const char* tier : {kWebTier, kCanaryTier}) {
@@ -33,8 +33,9 @@ double podsThatServed(const Observed& observed) {
     return out;
 }
 
-// Returns whether full bulkheads reject requests. Only then do the requests in flight understate
-// the demand, and the responses show the pods' capacity.
+// Returns whether requests are rejected because the pods are at their concurrency limit (bulkhead).
+// In that case the limit caps the requests in flight, so their number understates the demand. The
+// pods are also fully loaded, so their response rate is their capacity.
 bool bulkheadsRejectTheExcess(const api::ScalableApp& app, const RequestRates& rates, double pods) {
     constexpr double kNearlyFull = 0.9;
     constexpr double kLongestTurnoverSeconds = 3;
@@ -43,14 +44,14 @@ bool bulkheadsRejectTheExcess(const api::ScalableApp& app, const RequestRates& r
         return false;
     }
     const double atPods = pods * static_cast<double>(bulkhead->maxConcurrentRequests);
-    // A real excess must show up as waiting requests. Quick errors from the pods are not served
-    // either, but never wait.
+    // Pods that fail quickly also leave requests unserved, but only overloaded pods cause a queue.
+    // `waiting` estimates the length of that queue, and at least half of it must be present.
     const double waitSeconds =
         std::min(1.0, static_cast<double>(bulkhead->maxWaitMilliseconds.value_or(1000)) / 1000);
     const double waiting = std::min(static_cast<double>(bulkhead->maxPendingRequests),
                                     (rates.arriving - rates.served) * waitSeconds);
-    // The pods must turn their requests over quickly, or the responses still belong to requests
-    // from before the surge.
+    // The pods must also be fast enough to answer `atPods` requests within kLongestTurnoverSeconds.
+    // With slower pods, `rates.served` would still count requests from before the surge.
     return rates.pending >= kNearlyFull * atPods + waiting / 2 &&
            atPods <= kLongestTurnoverSeconds * rates.served;
 }
@@ -58,12 +59,12 @@ bool bulkheadsRejectTheExcess(const api::ScalableApp& app, const RequestRates& r
 }  // namespace
 
 bool looksLikeSurge(const RequestRates& rates) {
-    // The margin for chance: three standard deviations of random arrivals, and a little more for
-    // very few visitors.
+    // A margin for random variation in the arrival rate: three standard deviations, plus a constant
+    // for sites with very few visitors.
     const double chance = 3 * std::sqrt(rates.arrivingBefore) + 3;
     const bool hasRisen = rates.leastArriving > kSurgeFactor * rates.arrivingBefore + chance;
-    // If the pods serve less than before, a server behind them is slow, and the rise is only
-    // visitors' retries.
+    // It is not a surge if the pods serve under 80 % of their earlier rate. In that case a backend
+    // is slow, and the additional requests are only visitors' retries.
     const bool serveAsBefore = rates.served > 0 && rates.served >= 0.8 * rates.servedBefore;
     return hasRisen && serveAsBefore && rates.arriving > kSurgeFactor * rates.served;
 }
@@ -75,13 +76,13 @@ std::optional<Surge> surgeOf(const api::ScalableApp& app, const Observed& observ
     }
     const double pods = podsThatServed(observed);
     const auto target = app.web.autoscaling.value().targetConcurrentRequests.value();
-    // There is no surge while the pods are below their target, as even idle pods finish long
-    // requests late.
+    // Slow requests make responses lag behind arrivals, which looks like a surge even if the pods
+    // have spare capacity. So the pods must also average at least `target` requests in flight.
     if (pods < 1 || rates.pending < pods * static_cast<double>(target)) {
         return std::nullopt;
     }
-    // The best rate of this surge is used, because newly added pods are still cold and must not
-    // cause a further rise.
+    // Use the highest per-pod rate measured during this surge. Newly added pods are slow at first,
+    // and their lower rate must not cause even more pods to be added.
     const int64_t best =
         std::max({static_cast<int64_t>(std::lround(60 * rates.served / pods)), int64_t{1},
                   app.status.web->scaling->surge->podRequestsPerMinute});

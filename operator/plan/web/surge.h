@@ -1,5 +1,6 @@
-// Detects a surge: visitors arrive much faster than before, and the web pods do not keep up. The
-// requests in flight then understate the demand, because a bulkhead caps them and their mean lags.
+// Detects a surge: visitors arrive much faster than before, and the web pods do not keep up.
+// Autoscaling on the requests in flight would then add too few pods, because the per-pod
+// concurrency limit (bulkhead) caps that number, and its moving average lags.
 #pragma once
 
 #include <cstdint>
@@ -11,7 +12,8 @@
 namespace plan {
 
 struct Surge {
-    // the pods to run; at most enough to serve the surge at 70 % of their best rate
+    // The pods to run: the arrival rate divided by 70 % of `podRequestsPerMinute`. It may be fewer
+    // if the bulkhead rejects no requests.
     int64_t pods = 0;
     int64_t podRequestsPerMinute = 0;  // the best measured rate of one pod
 };
@@ -19,7 +21,7 @@ struct Surge {
 // Returns whether the request rates alone suggest a surge, without a look at the pods.
 bool looksLikeSurge(const RequestRates& rates);
 
-// Returns the current surge, if any. The application must scale by requests.
+// Returns the current surge, if any. Requires web.autoscaling.targetConcurrentRequests to be set.
 std::optional<Surge> surgeOf(const api::ScalableApp& app, const Observed& observed,
                              const RequestRates& rates);
 

@@ -11,8 +11,8 @@
 
 namespace plan {
 
-// Returns the backlog polls. A response causes a reconcile only if it changes the number of workers
-// needed, or, while reportsBacklog() is true, the backlog itself.
+// Returns the polls that read the worker's backlog. A response causes a reconcile only if the
+// number of workers needed changes or, while reportsBacklog() is true, if the backlog changes.
 std::vector<PodRequest> workerBacklogPolls(const api::ScalableApp& app, const api::Worker& worker,
                                            const Observed& observed);
 
@@ -20,17 +20,16 @@ std::vector<PodRequest> workerBacklogPolls(const api::ScalableApp& app, const ap
 // only during a chaos run, which needs to see whether a worker takes jobs.
 bool reportsBacklog(const api::Worker& worker, const Observed& observed);
 
-// Returns the worker's backlog, or nothing if it is unknown.
 std::optional<int64_t> workerBacklog(const api::ScalableApp& app, const api::Worker& worker,
                                      const Observed& observed);
 
-// Returns whether the servers are ready, but have not responded for `time`. A leader election does
-// not count as silence.
+// Whether the RabbitMQ or Redis pods are ready, but have not responded to the operator's requests
+// for the backlog for `time`. A backlog that is unknown during a leader election is not silent.
 bool backlogIsSilent(const api::Worker& worker, const Observed& observed,
                      std::chrono::seconds time);
 
-// Returns why the lists cannot be read although Redis is ready. Jobs may then wait without a
-// worker.
+// Returns why the worker's Redis job lists cannot be read although Redis is ready, if so. The
+// operator then does not see waiting jobs, and may start no worker for them.
 std::optional<Cause> listProblem(const api::Worker& worker, const Observed& observed);
 
 }  // namespace plan

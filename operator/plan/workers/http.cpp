@@ -21,8 +21,8 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-// Returns the Host header of a worker's probes. Frameworks such as Django refuse the pod's address,
-// which the kubelet would send.
+// Returns the Host header of a worker's probes: `http.host`, or else that of the web pods' probes.
+// Without one, the kubelet sends the pod's address, which frameworks such as Django refuse.
 std::string hostOfWorkerCheck(const ScalableApp& app, const api::WorkerHttp& http) {
     const auto& headers = app.web.health.headers;
     const auto ofWeb = std::ranges::find_if(

@@ -21,8 +21,8 @@ void addHttpWorkerObjects(const api::ScalableApp& app, const Observed& observed,
 // Adds the HTTP workers' addresses and single points of failure to the status.
 void reportHttpWorkers(const api::ScalableApp& app, const Observed& observed, TierState& out);
 
-// Returns a text for the live page, such as "chat at /socket, search (internal)". `app` is the
-// whole resource.
+// Returns a summary for the live status page, such as "chat at /socket, search (internal)". `app`
+// is the whole ScalableApp.
 std::string describeHttpWorkers(const base::Json& app);
 
 }  // namespace plan

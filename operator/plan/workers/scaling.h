@@ -1,13 +1,12 @@
-// Computes the number of workers for a backlog.
+// Computes the number of workers for a backlog of messages.
 //
-// Scaling up is immediate, to as many workers as finish the backlog within `drainTargetSeconds` at
-// `messagesPerWorker` a minute each. Scaling down waits until fewer workers were enough for
+// Scaling up is immediate, to enough workers to finish the backlog within `drainTargetSeconds` if
+// each handles `messagesPerWorker` a minute. Scaling down waits until fewer workers were enough for
 // `cooldownSeconds`, and goes to the highest number needed in that time. So the count reaches zero
 // only after the backlog was empty for that long. An unknown backlog changes nothing.
 //
-// The stored history has the start of the current cooldown ("span") and the most workers needed in
-// it. It is written when there are too many workers and a few times in a span, but not under a
-// steady load.
+// `Count::history` holds the start of the current cooldown and the most workers needed since then.
+// A cooldown starts only when there are too many workers, so a steady load causes no writes.
 #pragma once
 
 #include <cstdint>
@@ -21,7 +20,7 @@ namespace plan {
 
 struct Count {
     int64_t replicas = 0;
-    std::string history = {};  // such as "3 since 2026-01-31T12:00:00Z"; empty if no cooldown runs
+    std::string history = {};  // cooldown state, such as "3 since 2026-01-31T12:00:00Z", or ""
     bool operator==(const Count&) const = default;
 };
 
@@ -36,7 +35,6 @@ Count workersFor(const api::WorkerScaling& scaling, std::optional<int64_t> backl
 std::optional<base::WallTime> cooldownEnd(const api::WorkerScaling& scaling,
                                           const std::string& history);
 
-// Returns whether the cooldown has ended, so that the workers may scale down.
 bool cooldownIsOver(const api::WorkerScaling& scaling, const std::string& history,
                     base::WallTime now);
 

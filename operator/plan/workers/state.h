@@ -5,14 +5,15 @@
 
 namespace plan {
 
-// The topology key for a singleton worker. All nodes that can run an image share its value.
+// The topology key of the pod anti-affinity that limits a singleton worker to one pod. All nodes
+// that can run the image have the same OS label, so the rule covers the whole cluster.
 inline constexpr const char* kSingletonDomain = "kubernetes.io/os";
 
-// The reason while a singleton's replacement waits for a pod that does not end.
+// The status reason while a singleton worker's new pod waits for an old pod that does not exit.
 inline constexpr const char* kOldPodRemains = "OldPodRemains";
 
-// Returns the Deployments and running pods of singleton workers that `app` no longer has. A new
-// worker may be one of them under another name, so it is created only once they are gone.
+// Returns the Deployments and running pods of singleton workers that were removed from the spec. A
+// new worker may be a renamed singleton, so it is created only once these objects are gone.
 std::vector<const base::Json*> droppedSingletons(const api::ScalableApp& app,
                                                  const Observed& observed);
 

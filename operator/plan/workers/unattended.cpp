@@ -11,8 +11,8 @@ namespace plan {
 namespace {
 
 constexpr std::chrono::seconds kConsumerPollEvery{15};
-// How long a queue may lack a consumer. A worker without a probe is ready while it still boots, and
-// a reconnecting worker has no consumer either.
+// How long a queue may lack a consumer before that is reported. The delay covers a worker that is
+// reconnecting, and a worker without a probe, which counts as ready while it still starts.
 constexpr std::chrono::seconds kLongestWithoutConsumer{90};
 
 }  // namespace
@@ -33,8 +33,8 @@ std::optional<Cause> unattendedQueue(const api::ScalableApp& app, const api::Wor
     }
     base::WallTime since = std::chrono::floor<std::chrono::seconds>(observed.now);
     int64_t messages = backlogOf(observed, queue).value_or(0);
-    // The timer restarts if the backlog shrinks, because a worker that fetches single messages is
-    // not listed as a consumer.
+    // The time without a consumer starts again if the backlog shrinks. A worker may be fetching
+    // single messages, and RabbitMQ does not list such a worker as a consumer.
     const auto& recorded = app.status.workers->unattended;
     if (const auto before = std::ranges::find(recorded, worker.name, &api::UnattendedQueue::name);
         before != recorded.end() && before->since && messages >= before->messages) {

@@ -14,8 +14,8 @@ inline constexpr const char* kNoConsumer = "NoConsumer";
 std::vector<PodRequest> consumerPolls(const api::ScalableApp& app, const api::Worker& worker,
                                       const Observed& observed);
 
-// Returns a cause if messages have waited too long without a consumer, and records in the status
-// since when. The worker must have a `queue` and a ready pod.
+// Returns a problem if messages have waited too long without a consumer. Also records the start of
+// the wait in the status. The worker must have a `queue` and a ready pod.
 std::optional<Cause> unattendedQueue(const api::ScalableApp& app, const api::Worker& worker,
                                      const Observed& observed, TierState& out);
 

@@ -1,12 +1,12 @@
 // The workers: long-running programs of the application beside the web tier. Each has the
 // Deployment <app>-worker-<name>, and a worker with `http` has further objects (http.h).
 //
-// The operator itself scales a worker with a queue, from a poll every two seconds (scaling.h),
+// The operator itself scales a worker by its queue's backlog, polled every two seconds (scaling.h),
 // because a Kubernetes autoscaler reacts late, rises in steps and cannot start from zero. A
 // terminating worker has `maxProcessingSeconds` to finish, and the pods with the least work stop
-// first. A new pod replaces an old one only after `health.minReadySeconds`. A singleton is a
-// Deployment too, so that it can take over from an ordinary worker of the same name without an
-// overlap.
+// first. A new pod replaces an old one only after `health.minReadySeconds`. A `singleton` worker
+// (at most one pod) is a Deployment too. With another kind of workload, turning a worker into a
+// singleton would run the old Deployment's pods beside the new pod.
 #pragma once
 
 #include <string>
@@ -23,7 +23,6 @@ std::string workerName(const api::ScalableApp& app, const api::Worker& worker);
 
 base::Json workerSelector(const api::ScalableApp& app, const api::Worker& worker);
 
-// Returns a new object with the worker's name and labels.
 base::Json workerChild(const api::ScalableApp& app, const api::Worker& worker,
                        const char* apiVersion, const char* kind);
 

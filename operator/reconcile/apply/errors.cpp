@@ -12,8 +12,8 @@ std::string nameOf(const base::Json& object) {
            base::stringAt(object, "/metadata/name").value_or("") + "\"";
 }
 
-// The API server's message for a terminating namespace has been the same since Kubernetes 1.5. The
-// text is matched because the Status has the condition only as the reason of a cause.
+// Matches the message text, which has been the same since Kubernetes 1.5. A machine-readable code
+// for this error exists only deep in the response, in `details.causes`.
 bool isNamespaceTerminating(const kube::ApiError& error) {
     return error.is(kube::ErrorKind::Forbidden) &&
            error.message.contains("because it is being terminated");

@@ -11,10 +11,9 @@ namespace reconcile {
 // Names an object for messages, with its tier first, such as `web: Service "shop"`.
 std::string nameOf(const base::Json& object);
 
-// Returns whether the request failed because the namespace is being deleted.
 bool isNamespaceTerminating(const kube::ApiError& error);
 
-// Returns true if the user cannot fix the error, so that it is retried and kept out of the status.
+// Whether the error is one that the user cannot fix. It is retried and kept out of the status.
 bool isRetriedSilently(const kube::ApiError& error);
 
 runtime::Outcome unknownKind(const std::string& apiVersion, const std::string& kind);

@@ -36,8 +36,8 @@ bool canBeAdopted(const kube::Meta& object) {
 
 Problem conflict(const base::Json& intent, const kube::Meta& current, const kube::Meta& app,
                  const std::vector<base::Json>& seen) {
-    // Renaming is not suggested if the application has volumes, because it would start without its
-    // data.
+    // The message suggests renaming the ScalableApp only if it has no volumes, because a renamed
+    // application would start without its data.
     const bool hasData = std::ranges::any_of(seen, [](const base::Json& child) {
         return base::viewAt(child, "/kind") == "PersistentVolumeClaim";
     });
@@ -51,9 +51,10 @@ Problem conflict(const base::Json& intent, const kube::Meta& current, const kube
                        otherwise};
 }
 
-// Records the fields that still differ from the intent in the same way after an apply, which means
-// that applying cannot change them. A first apply is never recorded, because it changes the hash
-// annotation.
+// Records in `applied.rewritten` the fields that an apply failed to change, for example because a
+// webhook rewrites them. It does so only if the object differs from `intent`, the desired object,
+// in the same way before and after the apply. That is never so on the first apply of a new
+// `intent`, which at least changes the hash annotation.
 void findRewrite(const base::Json& intent, const base::Json& before, const base::Json& after,
                  Applied& applied) {
     auto left = plan::differences(intent, after);
@@ -72,8 +73,9 @@ void recordConverged(const base::Json& intent, const std::string& uid, bool writ
         applied.rewritten, [&](const Rewrite& rewrite) { return rewrite.uid == uid; });
     const auto* notes = base::at(intent, "/metadata/annotations");
     if (base::textAt(intent, "/kind") == "Deployment" && notes != nullptr && !rewritten) {
-        // The hash annotation omits `commonMetadata`, so add it: a change to it must not count as a
-        // revert.
+        // If a Deployment needs a write although this hash is unchanged, the operator reports that
+        // it reverted a manual edit. So the hash must also change with `commonMetadata`, which the
+        // hash annotation does not cover.
         const std::string hash = notes->value(plan::kHashAnnotation, "");
         applied.converged.push_back({.object = nameOf(intent),
                                      .uid = uid,
@@ -84,8 +86,8 @@ void recordConverged(const base::Json& intent, const std::string& uid, bool writ
     }
 }
 
-// Returns advice for an object that the API server rejected. The server validates more than the CRD
-// does, so the advice names the spec field of the object's tier.
+// Returns advice for an object that the API server rejected. A spec that passes the CRD's
+// validation can still produce an invalid object, so the advice names the spec field to correct.
 std::string remedyFor(const base::Json& intent, const kube::ApiError& error) {
     if (error.message.contains("denied")) {
         return "; an admission policy refuses it: if it requires labels or annotations, set them "
@@ -99,17 +101,18 @@ std::string remedyFor(const base::Json& intent, const kube::ApiError& error) {
                                            "`, its `overrides.podTemplatePatch` included";
 }
 
-// Blocks the intent's tier for this pass. Returns true, because the other objects can still be
-// tried.
+// Blocks the tier of the desired object `intent` for this pass. Returns true, because the other
+// objects can still be tried.
 bool waitFor(const base::Json& intent, Applied& applied) {
     applied.waiting = true;
     applied.blockedTiers.insert(plan::tierOf(intent));
     return true;
 }
 
-// Returns whether the intent copied its claim templates from a StatefulSet that has since been
-// deleted. Users delete the set to get templates with the current `commonMetadata`, so a new plan
-// is needed.
+// For a desired object `intent` that does not exist: returns whether it is a StatefulSet that still
+// existed when the plan was made (`seen`). Its immutable volumeClaimTemplates then still have the
+// old `commonMetadata`. Users delete a StatefulSet to update those templates, so the caller must
+// wait for a new plan instead of recreating the old ones.
 bool hasClaimsOfDeletedSet(const base::Json& intent, const std::vector<base::Json>& seen) {
     return base::at(intent, "/spec/volumeClaimTemplates") != nullptr &&
            !plan::annotationOf(intent, api::kCommonKeysAnnotation).empty() &&
@@ -120,8 +123,9 @@ bool hasClaimsOfDeletedSet(const base::Json& intent, const std::vector<base::Jso
            });
 }
 
-// Without `replicas`, the API server would start one pod before the count is patched. Later applies
-// must repeat the zero, because a field that is no longer applied returns to its default.
+// Sets `replicas: 0` if the plan scales this object to zero. Otherwise a new workload would start
+// one pod before its count is patched. Later applies must repeat the zero, because a field that is
+// no longer applied returns to its default.
 base::Json withZeroReplicasIfPlanned(base::Json intent, const plan::Plan& plan) {
     if (std::ranges::any_of(plan.scales, [&](const plan::Scale& scale) {
             return scale.replicas == 0 && scale.kind == base::viewAt(intent, "/kind") &&
@@ -160,9 +164,10 @@ bool Applier::applyOne(const kube::Meta& app, const plan::Plan& plan, const base
         return write(app, *type, withZeroReplicasIfPlanned(intent, plan), nullptr, context,
                      applied);
     }
-    // An orphan here was restored after the plan was made. Adopt it, so that the next plan can keep
-    // parts of it. An Ingress is skipped because it cannot be identified as an orphan by itself
-    // (Observer::orphans).
+    // An orphan is an object of this app that was restored from a backup without its owner
+    // reference. This one appeared after the plan was made. Adopt it and plan again, because a plan
+    // copies values from existing objects. An Ingress is left to Observer::orphans(), which adopts
+    // it only if its Service is an orphan too.
     if (kind != "Ingress" && isOrphanOf(*current, app)) {
         const auto patch = plan::adoptionPatch(current->json(), intent);
         const auto problems = applied.problems.size();
@@ -194,8 +199,8 @@ bool Applier::applyOne(const kube::Meta& app, const plan::Plan& plan, const base
                  applied);
 }
 
-// Adopts a foreign object. One atomic apply sets the owner and routes traffic to the app's pods.
-// The Service is adopted before its Ingress, and a problem with the Service holds back the Ingress.
+// Adopts an object that this app did not create. One atomic apply sets the owner and routes traffic
+// to the app's pods. A Service is adopted first, and its Ingress waits if that fails.
 bool Applier::takeOver(const kube::Meta& app, const plan::Plan& plan, const base::Json& intent,
                        const kube::Object& current, const std::vector<base::Json>& seen,
                        const runtime::ReconcileContext& context, Applied& applied) const {
@@ -239,11 +244,11 @@ bool Applier::write(const kube::Meta& app, const kube::ResourceType& type, base:
     }
     if (current != nullptr && type.kind == "Ingress") {
         intent = plan::withPathsOfOthers(std::move(intent), current->json());
-        // The resourceVersion keeps the apply from overwriting paths that others have changed
-        // since.
+        // The apply then fails if someone else has changed the paths since `current` was read.
         intent["metadata"]["resourceVersion"] = current->meta().resourceVersion;
     }
-    // A create is not forced, because someone else may have just created an object of this name.
+    // A new object is applied without forcing conflicts, because someone else may have just created
+    // an object of this name.
     auto written =
         client_.apply(type, intent, context.stop,
                       current == nullptr ? kube::Conflicts::Refuse : kube::Conflicts::Take);

@@ -70,7 +70,7 @@ bool Applier::patchOne(const kube::Meta& app, const plan::Patch& patch,
     }
     const auto& error = written.error();
     if (error.is(kube::ErrorKind::NotFound)) {
-        return true;  // deleted meanwhile, which its watch will report
+        return true;  // the object was just deleted, and the watch will report that
     }
     bool passes = isNamespaceTerminating(error) || isRetriedSilently(error) ||
                   error.is(kube::ErrorKind::ServerError);

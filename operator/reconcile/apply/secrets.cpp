@@ -18,8 +18,8 @@ bool Applier::makeSecret(const kube::Meta& app, const plan::SecretIntent& secret
         return false;
     }
     base::Json object = secret.object;
-    // All fields are filled in one call, so that `password` and `uri` agree. Passwords need no JSON
-    // escaping.
+    // Replace the password placeholders of all fields in one call, so that `password` and `uri` get
+    // the same password. Passwords need no JSON escaping.
     const auto filled =
         passwords_->fill(base::dumpJson(object["stringData"]), app.key, context.stop);
     if (!filled) {

@@ -20,11 +20,12 @@ bool limitsCpu(const api::ScalableApp& app) {
             (limits(*app.database) || (app.database->pooler && limits(*app.database->pooler))));
 }
 
-// The features of the load's journeys that decide which weaknesses a run can detect.
+// What the test load's journeys (scripted request sequences) do. That decides which weaknesses a
+// run can detect.
 struct LoadAbilities {
     bool logsIn = false;
     bool hasClosingCheck = false;
-    bool counts = false;  // the closing check compares a count with {{succeeded.JOURNEY}}
+    bool counts = false;  // the run's final check compares a count with {{succeeded.JOURNEY}}
     int64_t longestTimeoutSeconds = api::ChaosJourney().timeoutSeconds;
 };
 
@@ -111,8 +112,9 @@ class BlindSpotSearch {
                    : neededToRun(name);
     }
 
-    // Adds a blind spot, unless a run has a finding with one of the `reasons`. `steps` are the
-    // actions needed to test for the weakness; an empty step is already done.
+    // Records `weakness` as untested. `steps` are what the user must still do to test for it, with
+    // "" for a step that is done. Nothing is recorded if all steps are done, or if a run has a
+    // finding with one of the `reasons`.
     void add(std::string weakness, std::initializer_list<std::string_view> reasons,
              std::initializer_list<std::string> steps) {
         for (const auto& row : rows_) {
@@ -130,8 +132,8 @@ class BlindSpotSearch {
     }
 
     void addJobs() {
-        // Unlike neededToExercise(), this ignores whether the requests met the fault. Requests never wait
-        // for a worker, and the closing check's count is valid either way.
+        // The experiment counts even if no request noticed its fault, because requests never wait
+        // for a worker. Lost jobs show in the count of processed jobs at the end of the run.
         const auto fault = offers("worker-pod")                       ? neededToRun("worker-pod")
                            : std::ranges::any_of(rows_, isConclusive) ? ""
                                                                       : "run any experiment";
@@ -152,7 +154,7 @@ class BlindSpotSearch {
 
     void addServers() {
         for (const auto& group : subject_.groups) {
-            // Only cluster 0 is checked, because all clusters of a database share one client
+            // Only cluster 0 is checked, because the application reaches all shards with one
             // library.
             if (group.hasPrimary && group.cluster == 0) {
                 const auto server =
@@ -184,7 +186,9 @@ class BlindSpotSearch {
             {rollout});
         const auto drain = subject_.app.web.drainSeconds;
         const auto* row = rowOf("web-rollout");
-        // Without a measured run, only the journeys' timeout indicates a long request.
+        // Whether the test load has a request that outlasts `drainSeconds`. The load's longest
+        // timeout must exceed that time. If the experiment web-rollout has a usable result, its p99
+        // latency must exceed that time too.
         const bool hasLongRequests = abilities_.longestTimeoutSeconds > drain &&
                                      (!rollout.empty() || row->p99Microseconds > drain * 1'000'000);
         add("requests that a graceful stop cuts off", {"RequestsCutOffAtStop"},

@@ -8,8 +8,8 @@
 
 namespace cli::suite {
 
-// Returns the untested weaknesses, except those that this application cannot have or a run has
-// found.
+// Returns the weaknesses that this application could have, but that the suite did not test. A
+// weakness that a run has found anyway is left out.
 std::vector<BlindSpot> blindSpotsOf(const Subject& subject, const Load& load,
                                     const std::vector<Row>& rows);
 

@@ -69,7 +69,7 @@ int suiteOfApp(const NamedApp& app, const Flags& flags) {
     auto card = runSuite(cluster, app.json, *experiments, flags.options, std::cerr);
     card.blindSpots = blindSpotsOf(*subject, flags.options.load, card.rows);
     std::cout << scorecardAs(card, flags.format);
-    // A finding already fails its run, but this also covers findings of runs that count as skipped.
+    // With --fail-on-findings, any finding fails the command, even one from a Skipped run.
     const bool forbidden = flags.options.load.failOnFindings && !fixesOf(card).empty();
     return verdictOf(card) == Outcome::Resilient && !forbidden ? kOk : kFailed;
 }

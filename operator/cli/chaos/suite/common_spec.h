@@ -11,8 +11,8 @@ namespace cli::suite {
 // The tolerated percentage of failed requests. A killed pod may lose the requests it was serving.
 inline constexpr int64_t kErrorPercent = 1;
 inline constexpr int64_t kFailoverSeconds = 30;
-// The duration of a sustained fault. It exceeds the failover limit, so errors have to end while the
-// fault is still active.
+// The duration of a sustained fault. It exceeds kFailoverSeconds, so the application passes only if
+// it recovers while the fault is still active.
 inline constexpr int64_t kSustainedSeconds = 60;
 inline constexpr int64_t kSchedulingSeconds = 30;
 inline constexpr int64_t kMaxRecoverySeconds = 3600;
@@ -28,7 +28,8 @@ inline base::Json commonSpec(const Subject& subject, const Load& load, base::Jso
             {"target", std::move(target)},
             {"fault", std::move(fault)},
             {"load", std::move(requests)},
-            // A long recovery dilutes the share of errors, so their duration is always bounded too.
+            // Limits how long errors last, because a long run would make their percentage look
+            // small.
             {"expectations", {{"maxErrorSeconds", kFailoverSeconds}}},
             {"safety", {{"abortAfterSeconds", kRunOverheadSeconds + seconds}}}};
 }

@@ -15,7 +15,8 @@ namespace {
 
 using base::Json;
 
-// The outage allowed for a stalled primary. It still responds, so its replacement starts later.
+// The outage allowed when a primary's commits hang. Such a primary still responds, so it takes
+// longer to be replaced than a crashed one.
 constexpr int64_t kStalledPrimarySeconds = 40;
 constexpr int64_t kReportSeconds = 30;
 // After a load step, a run waits up to this long for the autoscaler to scale down.
@@ -53,7 +54,7 @@ int64_t outageSeconds(const Subject& subject, const Group& group, int64_t downSe
     return kFailoverSeconds + (group.tier == "Cache" ? subject.app.cache->failoverAfterSeconds : 0);
 }
 
-// Adds test writes to the spec. Lost writes are counted for the scorecard even if they are allowed.
+// Adds test writes to the spec. Even with `lossAllowed`, the suite's report counts lost writes.
 void expectWrites(const Subject& subject, int64_t outage, bool lossAllowed, Json& spec) {
     if (!subject.acceptsTestWrites) {
         return;
@@ -80,7 +81,8 @@ Json podKillSpec(const Subject& subject, const Load& load, const Group& group,
         spec["expectations"]["webErrorPercent"] = kErrorPercent;
         return spec;
     }
-    // The number of failed requests depends on the application, so only their duration is limited.
+    // How many requests fail depends on the application, so the spec limits only how long errors
+    // last.
     const auto outage = outageSeconds(subject, group, 0);
     const bool killsPrimary = role == chaos::topology::kPrimary;
     spec["expectations"]["maxErrorSeconds"] = outage;
@@ -99,8 +101,8 @@ Json podKillSpec(const Subject& subject, const Load& load, const Group& group,
     return spec;
 }
 
-// Whether the cache and the session store are in one tier. An experiment targets a tier, so it
-// cannot choose between these two sets.
+// Whether the cache tier has two Redis sets, one for cached data and one for sessions. An
+// experiment targets a tier, so it cannot choose between them.
 bool sharesTier(const Subject& subject, const Group& group) {
     return group.tier == "Cache" &&
            subject.app.cache->purpose == api::CachePurpose::CacheAndSession;
@@ -166,8 +168,8 @@ Experiment podKillExperiment(const Subject& subject, const Load& load, const Gro
     return out;
 }
 
-// A frozen pod has to meet the expectations of a killed one, except for the share of errors:
-// nothing announces a hang, so the pod gets requests until it is noticed.
+// Returns an experiment that freezes a pod. It expects the same as a pod kill, but has no limit on
+// the percentage of errors, because a hung pod gets requests until the hang is detected.
 Experiment freezeExperiment(const Subject& subject, const Load& load, const Group& group,
                             const std::string& role, const char* part) {
     auto out = podKillExperiment(subject, load, group, role);
@@ -206,7 +208,8 @@ void addDatabaseFreezes(const Subject& subject, const Load& load, const Group& g
     out.push_back(std::move(commits));
 }
 
-// Adds freezes for the groups in which the product, not only Kubernetes, must route around a hang.
+// Adds freeze experiments for the tiers in which the operator or its proxies must detect a hung
+// pod.
 void addFreezes(const Subject& subject, const Load& load, std::vector<Experiment>& out) {
     for (const auto& group : subject.groups) {
         if (whyNoPodKill(subject, group)) {
@@ -239,15 +242,15 @@ Json sustainedSpec(const Subject& subject, const Load& load, const char* type, J
     auto spec = commonSpec(subject, load, std::move(target),
                            {{"type", type}, {"durationSeconds", kSustainedSeconds}},
                            kSustainedSeconds + recovery);
-    // The number of affected pods is not known in advance, so these limits are high. The controller
-    // still refuses a fault that leaves a tier below its minimum.
+    // The number of affected pods is not known in advance, so these limits are high. The chaos
+    // controller still refuses a fault that leaves a tier with too few pods.
     spec["safety"]["maxTargets"] = 1000;
     spec["safety"]["maxTargetsPercent"] = 67;
     spec["expectations"]["redundancyRestoredSeconds"] = recovery;
     if (outage == 0) {
         spec["expectations"]["webErrorPercent"] = kErrorPercent;
-        // Errors abort the run only if no tier has a primary: a failover can briefly fail every
-        // request.
+        // Abort on a high error rate only here, where no tier has a primary (`outage` is 0). A
+        // primary's failover can briefly fail every request, which must not abort the run.
         spec["safety"]["abortErrorPercent"] = kAbortErrorPercent;
         return spec;
     }
@@ -279,7 +282,8 @@ Skip mayHitSinglePod(const std::string& groups) {
 Experiment nodeExperiment(const Subject& subject, const Load& load) {
     Experiment out{.name = "node", .action = "drain a node that runs a web pod", .spec = {}};
     Json target{{"tier", "Web"}};
-    // The controller picks the node at random, and only a zone can narrow its choice.
+    // The chaos controller drains a random node. To spare the tiers that have only one pod, the
+    // experiment is restricted to a zone without such pods.
     if (const auto single = groupsWithSinglePod(subject); !single.empty()) {
         const auto zones = zonesWithoutSinglePods(subject);
         if (zones.empty()) {
@@ -331,8 +335,7 @@ Experiment loadStepExperiment(const Subject& subject, const Load& load) {
             .spec = std::move(spec)};
 }
 
-// Returns an experiment with a short overload. Requests may fail, but errors must end with the
-// surge.
+// Returns an experiment with a short overload. Requests may fail, but only while it lasts.
 Experiment surgeExperiment(const Subject& subject, const Load& load) {
     constexpr int64_t kSurgeSeconds = 20;
     constexpr int64_t kErrorsAfterSeconds = 5;
@@ -351,8 +354,8 @@ Experiment surgeExperiment(const Subject& subject, const Load& load) {
             .spec = std::move(spec)};
 }
 
-// Returns an experiment that disturbs a dependency of a copy of one web pod. Only that pod serves
-// the requests, so the load is one pod's share of the rate.
+// Returns an experiment that clones one web pod and disturbs the clone's connections to a server.
+// The clone gets all test requests, so the rate is reduced to one pod's share.
 Experiment dependencyExperiment(const Subject& subject, Load load, const char* name,
                                 const char* action, const Json& dependency) {
     const auto& web = subject.app.web;
@@ -371,8 +374,8 @@ Experiment dependencyExperiment(const Subject& subject, Load load, const char* n
                 "to test it, give the suite a --path or a --load whose requests use that server"};
 }
 
-// Returns an experiment that resets the database connections. Requests may fail meanwhile: the pod
-// only has to stay ready and to recover.
+// Returns an experiment that resets the database connections of a copy of a web pod. Requests may
+// fail meanwhile. The copy only has to stay ready, and to recover afterwards.
 Experiment deadDatabaseExperiment(const Subject& subject, const Load& load) {
     constexpr int64_t kDeadSeconds = 25;  // long enough for several health checks
     auto out = dependencyExperiment(subject, load, "database-dead",
@@ -384,8 +387,8 @@ Experiment deadDatabaseExperiment(const Subject& subject, const Load& load) {
     return out;
 }
 
-// Adds faults of the cache and the database, during which errors have to end. The session store is
-// left out, because an application has no fallback for it.
+// Adds experiments that disturb a web pod's access to the cache and the database. The session store
+// is left out, because an application has no fallback for it.
 void addDependencyFaults(const Subject& subject, const Load& load, std::vector<Experiment>& out) {
     constexpr int64_t kSlowMilliseconds = 100;
     const auto& app = subject.app;
@@ -407,7 +410,8 @@ std::vector<Experiment> derive(const Subject& subject, const Load& load) {
     std::vector<Experiment> out;
     std::string previousTier;
     for (const auto& group : subject.groups) {
-        // Kills one pod for each tier, not for each set. A set of one has no replica to kill.
+        // Kill a pod in the first group of each tier, and in each worker that serves HTTP. If the
+        // group has a primary, this kills a replica, so a group without replicas is skipped.
         if ((group.tier != previousTier || group.httpWorker) &&
             !(group.hasPrimary && group.size == 1)) {
             out.push_back(

@@ -16,23 +16,26 @@ namespace cli::suite {
 
 inline constexpr const char* kSinglePointOfFailure = "SinglePointOfFailure";
 
-// The range of the request rate. A run needs 50 requests in its first ten seconds, and a load step
-// adds at most 10,000 a second.
+// The range of `--rate`, in requests per second. The minimum gives a run the 50 requests that it
+// needs in its first ten seconds. The maximum keeps the load step experiment, which adds four times
+// the rate, within its limit of 10,000 added requests a second.
 inline constexpr int64_t kMinRate = 10;
 inline constexpr int64_t kMaxRate = 2500;
-// The highest surge rate whose requests fit in a probe's memory while none is answered.
+// The highest request rate of the overload experiment. At a higher rate, unanswered requests could
+// exhaust the memory of the pod that sends them.
 inline constexpr int64_t kMaxSurgeRate = 9000;
 
 struct Load {
     std::string path = "/";
     int64_t requestsPerSecond = 50;
-    // The message body for the queue burst. Real workers process it, so empty skips the experiment.
+    // The message body for the `queue-burst` experiment. Real workers process the messages, so the
+    // experiment is skipped unless the user gives a body.
     std::string burstBody = {};
     std::string burstQueue = {};  // if empty, the only queue that has workers is used
     int64_t burstMessages = 100;
-    int64_t surgeRequestsPerSecond = 0;        // 0 turns the surge off, as it fails real requests
+    int64_t surgeRequestsPerSecond = 0;        // the rate of a brief overload; 0 turns it off
     base::Json fields = base::Json::object();  // extra fields for every experiment's `load`
-    int64_t rampRequestsPerSecond = 0;         // 0 turns the ramp off, as it fails real requests
+    int64_t rampRequestsPerSecond = 0;         // the top rate of a rising load; 0 turns it off
     bool failOnFindings = false;
 };
 
@@ -46,15 +49,14 @@ struct Experiment {
     std::string action;  // for example "kill one web pod"
     base::Json spec;     // the ChaosExperiment's spec; null if the experiment is skipped
     std::optional<Skip> skip = {};
-    size_t position = 0;           // the index in the full suite, which a selection does not change
-    std::string ifUnreached = {};  // advice for a run whose requests may not have met the fault
-    bool skipIfMissed = false;     // the reason TargetMissed counts as a skip
+    size_t position = 0;           // the index in the full suite, even if only a part runs
+    std::string ifUnreached = {};  // advice to print if the test requests may have missed the fault
+    bool skipIfMissed = false;     // report Skipped if a run cannot prove that its fault took place
     bool onlyByName = false;       // the experiment can lose data, so it runs only if named
 };
 
-// Returns the experiments in order: pods, primaries, a node, a zone, the load step, the queue
-// burst, freezes, the surge, dependencies, and weaknesses of the program. An experiment's position
-// decides the hour of its schedule, so add new experiments at the end.
+// Returns all experiments for the application. An experiment's position in the list decides on
+// which weekday and hour its ChaosSchedule runs, so add new experiments at the end.
 std::vector<Experiment> derive(const Subject& subject, const Load& load);
 
 // Fails if the burst options do not fit the application.

@@ -17,7 +17,7 @@ namespace report = chaos::report;
 
 constexpr const char* kBlindSpotsTitle = "What this suite could not look for";
 
-// A caption and its value. The value is empty where nothing was measured.
+// A label, such as "outage", and its formatted value.
 using Figure = std::pair<std::string, std::string>;
 
 std::string secondsText(const std::optional<int64_t>& milliseconds) {
@@ -58,7 +58,6 @@ std::string suiteProblem(const Scorecard& card) {
     return totalsOf(card).skipped == std::ssize(card.rows) ? "No experiment ran." : "";
 }
 
-// Returns a line "EXPERIMENT: WARNING" for each run that has a warning.
 std::vector<std::string> warningsOf(const Scorecard& card) {
     std::vector<std::string> out;
     for (const auto& row : card.rows) {
@@ -76,7 +75,6 @@ std::string whatWasDone(const Row& row) {
            (row.release.empty() ? "" : "; release " + row.release);
 }
 
-// Returns a row's details, followed by a line of evidence for each of its findings.
 std::vector<std::string> detailsOf(const Row& row) {
     auto out = row.details;
     for (const auto& finding : row.findings) {
@@ -301,7 +299,7 @@ std::string junitCase(const std::string& suite, const Row& row) {
            "</system-out>\n    </testcase>\n";
 }
 
-// Renders findings, warnings and blind spots as JUnit properties, since they are not failed tests.
+// Renders findings, warnings and untested weaknesses as JUnit properties, as they are not failures.
 std::string junitProperties(const Scorecard& card) {
     std::string out;
     const auto add = [&](const std::string& name, const std::string& value) {

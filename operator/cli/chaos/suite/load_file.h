@@ -1,5 +1,5 @@
-// Parses the file of `chaos suite --load`. It has fields of an experiment's `load`, such as
-// `journeys`.
+// Parses the file that `chaos suite --load` names. The file sets fields of a ChaosExperiment's
+// `spec.load`, such as `journeys`.
 #pragma once
 
 #include <string>

@@ -1,4 +1,5 @@
-// Converts a derived experiment to Kubernetes objects. The experiment must not be skipped.
+// Builds the ChaosExperiment or ChaosSchedule for one experiment of a chaos suite. Do not pass a
+// skipped experiment, because it has no spec.
 #pragma once
 
 #include "api/scalable_app.h"

@@ -27,7 +27,7 @@ std::string whyNotReady(const base::Json& object) {
     if (app.activity.busy != chaos::topology::Busy::No) {
         return app.activity.why;
     }
-    // An application is Ready even with a standby missing, so each replicated set is checked too.
+    // An application is Ready even with a standby missing, so each set of servers is checked too.
     for (const auto& set : status.sets) {
         if (set.ready < set.size) {
             return std::format("{} has {} of {} members ready", set.name, set.ready, set.size);

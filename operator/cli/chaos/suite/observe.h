@@ -11,12 +11,12 @@
 
 namespace cli::suite {
 
-// Returns the ScalableApp once it is Ready, has no rollout, and has all members of its sets. For
-// the timeout, each call of `cluster.pause` counts as one second.
+// Waits until the ScalableApp is Ready, has no rollout, and has all pods of its data servers ready.
+// Returns the ScalableApp. For the timeout, each call of `cluster.pause` counts as one second.
 base::Result<base::Json> awaitReady(const ChaosCluster& cluster, const std::string& name,
                                     int timeoutSeconds, std::ostream& progress);
 
-// Builds the Subject with the application's pods and zones, if the user may list pods and nodes.
+// Describes the application under test. Pods and zones are included if the user may list them.
 base::Result<Subject> readSubject(const ChaosCluster& cluster, const base::Json& app);
 
 }  // namespace cli::suite

@@ -24,7 +24,7 @@ std::vector<std::string> queuesWithWorkers(const Subject& subject) {
     return names;
 }
 
-// Returns the time that the workers' `scaling` promises for this many messages, plus startup time.
+// Returns how long the workers may take for `messages`, from their `scaling` and startup time.
 int64_t drainSeconds(const Subject& subject, const std::string& queue, int64_t messages) {
     for (const auto& worker : subject.app.workers) {
         if (worker.queue == queue && worker.followsBacklog()) {
@@ -40,7 +40,7 @@ int64_t drainSeconds(const Subject& subject, const std::string& queue, int64_t m
     return kDefaultDrainSeconds;
 }
 
-// Returns the `queue-burst` experiment. `queues` must not be empty.
+// `queues` must not be empty.
 Experiment queueBurstExperiment(const Subject& subject, const Load& load,
                                 const std::vector<std::string>& queues) {
     Experiment out{.name = "queue-burst",

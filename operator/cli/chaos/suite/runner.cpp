@@ -44,7 +44,7 @@ Skip notOptedIn(const std::string& namespace_, const std::string& app) {
 Attempt applyAndFollow(const ChaosCluster& cluster, const Experiment& experiment,
                        const base::Json& manifest, std::ostream& progress) {
     const auto name = base::textAt(manifest, "/metadata/name");
-    // A paused experiment would accept the new spec, and run it whenever someone resumes it.
+    // A paused experiment is not updated, because it would run unattended when someone resumes it.
     if (auto existing =
             cluster.client.get(chaos::kChaosExperiments, {cluster.namespace_, name}, {});
         existing && chaos::isPaused((*existing)->json())) {
@@ -56,7 +56,8 @@ Attempt applyAndFollow(const ChaosCluster& cluster, const Experiment& experiment
     auto applied = startExperiment(cluster, manifest);
     if (!applied) {
         const auto& error = applied.error();
-        // The admission policies decide by fault type, so the next experiment may be accepted.
+        // A rejection skips only this experiment: admission policies may allow the next one's fault
+        // type.
         if (error.is(kube::ErrorKind::Forbidden) || error.is(kube::ErrorKind::Invalid)) {
             return {skippedRow(experiment, {"Rejected", error.str()})};
         }
@@ -83,8 +84,7 @@ Attempt attemptExperiment(const ChaosCluster& cluster, const std::string& appNam
     if (!app) {
         return notStarted(planned, "NotReady", app.error().message);
     }
-    // The experiment is derived again, because faults have moved pods and the spec may have
-    // changed.
+    // Rebuild the experiment, because earlier faults have moved pods and the spec may have changed.
     const auto subject = readSubject(cluster, *app);
     if (!subject) {
         return notStarted(planned, "ReadFailed", subject.error().message);

@@ -16,8 +16,8 @@
 namespace cli::suite {
 namespace {
 
-// Whether `reason` means that the controller declined the fault, which counts as a skip. Any other
-// Inconclusive run was allowed but proved nothing, so it must fail the suite.
+// Whether `reason` means that the controller declined to inject the fault. Such a run counts as
+// skipped. Any other Inconclusive run was allowed but proved nothing, so it fails the suite.
 bool isRefusal(std::string_view reason) {
     static constexpr std::array kRefusals{
         "NotAllowed",      "ProtectedNamespace", "FaultNotSupported", "TierNotSupported",
@@ -65,7 +65,7 @@ void addMeasurements(const base::Json& run, const chaos::run::Status& status, Ro
     const auto all = status.measurements.value_or(chaos::run::Measurements());
     const auto lossOf = [&](const std::optional<chaos::run::LedgerMeasure>& ledger,
                             const char* rate) {
-        // If the test writes or messages ran but left no measurements, the loss is unknown, not zero.
+        // If the run sent test writes or messages but has no result for them, the loss is unknown.
         return ledger ? Loss{true, ledger->lost}
                       : Loss{status.intentAt && base::at(run, rate) != nullptr};
     };
@@ -143,7 +143,7 @@ void chargeErrorBudget(const base::Json& app, Scorecard& card) {
         return;
     }
     for (auto& row : card.rows) {
-        // Inconclusive runs are not charged, because they may have missed the fault or the errors.
+        // Inconclusive runs use no error budget, because their count of errors is not reliable.
         if (!row.failedSeconds || row.outcome == Outcome::Inconclusive) {
             continue;
         }

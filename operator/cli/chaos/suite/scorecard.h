@@ -34,15 +34,15 @@ struct Row {
         {};  // the longest time between two acknowledged writes
     Loss lostWrites = {};
     Loss lostMessages = {};
-    std::string warning = {};                  // the warning in the run's report, if any
+    std::string warning = {};                  // all `caveats` joined into one line
     std::optional<double> failedSeconds = {};  // failed requests divided by the request rate
     std::optional<double> errorBudgetPercent = {};
     std::optional<chaos::run::LoadStepMeasure> loadStep = {};
     std::string release = {};  // the release that the run tested, if recorded
     std::vector<chaos::run::Finding> findings = {};
-    std::vector<std::string> caveats = {};  // the individual caveats in `warning`
-    bool mayHaveMissed = false;             // no evidence shows that the load hit the fault
-    int64_t p99Microseconds = 0;            // the higher p99 latency, before or during the fault
+    std::vector<std::string> caveats = {};  // the report's reservations about the verdict
+    bool mayHaveMissed = false;   // the test requests may not have been exposed to the fault
+    int64_t p99Microseconds = 0;  // the higher of two p99 latencies: before and during the fault
 };
 
 // A weakness that the suite could not look for.
@@ -71,7 +71,6 @@ struct Totals {
 };
 
 Row skippedRow(const Experiment& experiment, const Skip& skip);
-// Returns the scorecard row for a finished ChaosRun.
 Row rowOfRun(const Experiment& experiment, const base::Json& run);
 
 // Adds to each row its share of the 30-day error budget, if the app has an availability target.
@@ -79,14 +78,14 @@ void chargeErrorBudget(const base::Json& app, Scorecard& card);
 
 Totals totalsOf(const Scorecard& card);
 
-// Returns the findings of all rows, one for each reason, with the worst first.
+// Returns the weaknesses that the runs found, merged by reason, with the worst first.
 std::vector<chaos::report::SharedFinding> fixesOf(const Scorecard& card);
 
 // Returns why no further experiment may start after this finished ChaosRun. Empty if one may.
 std::string whyStopAfter(const base::Json& run);
 
-// Returns the worst verdict of all rows. It is never Resilient if nothing ran or the suite ended
-// early.
+// Returns the worst verdict of all rows. If nothing ran or the suite stopped early, the result is
+// Inconclusive at best.
 Outcome verdictOf(const Scorecard& card);
 
 }  // namespace cli::suite

@@ -13,12 +13,12 @@
 
 namespace cli::suite {
 
-// A group of pods that can replace each other: a stateless tier, or one replicated set.
+// Pods that can replace each other: a stateless tier, or the members of one replicated server.
 struct Group {
     std::string name;             // the prefix of experiment names, such as "web" or "cluster-1"
     std::string tier;             // the value for an experiment's `spec.target.tier`
     std::optional<int64_t> size;  // the minimum pod count; empty if not in `status.sets` yet
-    std::string remedy;           // how to get a second pod
+    std::string remedy;           // advice on how to give the group a second pod
     int64_t startupSeconds = 0;   // how long a new pod may take to serve
     bool hasPrimary = false;
     int64_t cluster = 0;  // the cluster's number in a sharded database
@@ -27,7 +27,7 @@ struct Group {
 
 struct Subject {
     api::ScalableApp app;
-    std::vector<Group> groups;  // in the order of the request path
+    std::vector<Group> groups;  // in the order in which a request passes through them
     std::vector<chaos::topology::Pod> pods;
     bool acceptsTestWrites = false;
 };
@@ -36,8 +36,8 @@ struct Subject {
 // valid. `pods` may be empty, and their zones may be unknown.
 base::Result<Subject> subjectOf(const base::Json& object, std::vector<chaos::topology::Pod> pods);
 
-// Returns the sorted zones that have web pods but not the only pod of any group. Returns none if
-// the zone of such a single pod is not known.
+// Returns the sorted zones that are safe to disrupt: they have web pods, and do not hold the only
+// pod of any group. Returns no zones if the zone of such a single pod is unknown.
 std::vector<std::string> zonesWithoutSinglePods(const Subject& subject);
 
 }  // namespace cli::suite

@@ -8,10 +8,9 @@
 namespace cli::suite {
 namespace {
 
-// The most pods that `web-rollout` stops. Each takes about 15 seconds, and more pods show little
-// new.
+// The most pods that `web-rollout` stops. Each takes about 15 s, and more would reveal little.
 constexpr int64_t kMostRolledPods = 4;
-// How long a run waits for a restart back-off to end, and again for the new pods to work.
+// The time allowed for a crashed pod's restart back-off to end, and again for new pods to work.
 constexpr int64_t kHarmWatchSeconds = 90;
 constexpr int64_t kLongestRepairSeconds = 1800;
 constexpr int64_t kLongestRunSeconds = 86400;
@@ -61,12 +60,11 @@ Experiment cacheFlushExperiment(const Subject& subject, const Load& load) {
         .onlyByName = true};
 }
 
-// Returns the `load-ramp` experiment. Each step must be longer than the CPU metrics interval.
+// Returns the `load-ramp` experiment. A step must last longer than one sample of the CPU metrics.
 Experiment rampExperiment(const Subject& subject, const Load& load) {
     constexpr int64_t kRampSteps = 4;
     constexpr int64_t kRampStepSeconds = 30;
-    // The latency limit is high so that only failures end the ramp: a journey may be slow by
-    // design.
+    // The latency limit is high, so that only failures end the ramp. Some requests are just slow.
     constexpr int64_t kLargestP99Milliseconds = 10000;
     const auto added = load.rampRequestsPerSecond - load.requestsPerSecond;
     const auto steps = std::clamp<int64_t>(added, 1, kRampSteps);
@@ -77,7 +75,7 @@ Experiment rampExperiment(const Subject& subject, const Load& load) {
                           {"maxP99Milliseconds", kLargestP99Milliseconds}};
     auto spec = commonSpec(subject, load, {{"tier", "Web"}}, {{"type", "LoadRamp"}, {"ramp", ramp}},
                            steps * kRampStepSeconds + kRunOverheadSeconds);
-    // The ramp ends with the first step that fails, and the errors have to end with the ramp.
+    // The ramp stops at the first step that fails. Errors may last about as long as the ramp.
     spec["expectations"]["maxErrorSeconds"] = steps * kRampStepSeconds + kFailoverSeconds;
     return {.name = "load-ramp",
             .action = "raise the load in steps to " +

@@ -10,8 +10,8 @@ namespace cli::suite {
 // Adds `web-rollout`, `cache-flush` if there is a cache, and `load-ramp` if a ramp rate is set.
 void addWeaknessExperiments(const Subject& subject, const Load& load, std::vector<Experiment>& out);
 
-// Lets an experiment replace pods that stay broken, and extends its time limit for those repairs
-// and for the closing check. A healthy application needs none of the extra time.
+// Lets an experiment replace pods that stay broken after the fault. Extends its time limit for
+// those repairs and for any `closingCheck` journey. A healthy application does not use that time.
 void allowForRepairs(const Subject& subject, const Load& load, base::Json& spec);
 
 }  // namespace cli::suite

@@ -1,1 +1,1 @@
-"""Copies of the files of an application's own bucket, with restic. These programs run in the image of the bucket."""
+"""Backs up the files in an application's bucket with restic. The code calls each backup a "copy", and runs in the bucket pod's image."""

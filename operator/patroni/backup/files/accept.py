@@ -1,4 +1,5 @@
-"""python3 -m scalableapp.backup.files.accept VOLUME: accepts a bucket whose restore did not finish, so that it is backed up again."""
+"""Marks the bucket on VOLUME as complete although its restore did not finish, so that its backups resume.
+Usage: python3 -m scalableapp.backup.files.accept VOLUME"""
 import os
 import sys
 

@@ -1,7 +1,7 @@
-"""python3 -m scalableapp.backup.files.copier REPOSITORY RETENTION_DAYS VOLUME: the sidecar of the bucket's pod. It copies the files
-when it is asked to, and lets old copies expire. REPOSITORY is the JSON of contract.Repository.
+"""The sidecar of the pod that serves the application's file bucket. It backs up the files with restic on request, and deletes expired
+backups ("copies"). It reports problems and keeps running, because a container that exits takes its pod out of service.
 
-It reports problems and keeps running, because a container that exits takes its pod out of service."""
+Usage: python3 -m scalableapp.backup.files.copier REPOSITORY RETENTION_DAYS VOLUME, where REPOSITORY is the JSON of contract.Repository."""
 import json
 import logging
 import os
@@ -19,7 +19,7 @@ from . import copies, restic, volume
 
 PORT = 8009
 LONGEST_COPY_SECONDS = 24 * 3600
-SERVER_START_SECONDS = 180  # the backup pod starts or restarts at the same time
+SERVER_START_SECONDS = 180  # how long to wait for the backup pod, which may be starting at the same time as this one
 FIRST_RETRY_SECONDS = 5
 LONGEST_RETRY_SECONDS = 600
 
@@ -35,7 +35,7 @@ class Copier:
         self.waiting = ""
         self.waiting_since = 0.0
         self.running = False
-        # A request is answered by the first copy that starts after it.
+        # When a backup was last requested, and when the last finished backup started. A request is pending if `requested` > `served`.
         self.requested = self.served = 0.0
         self.failures = 0
         self.largest_folder = 0
@@ -50,7 +50,8 @@ class Copier:
                 raise Problem("RepositoryUnavailable", why)
             return restic.on_volume(self.repository)
         options = stores.bucket_options(self.repository)
-        # For wrong keys restic would retry for minutes, and it would create a bucket whose name is mistyped.
+        # Test the access with pgBackRest first. restic would retry wrong credentials for minutes, and create a bucket whose name is
+        # mistyped.
         configuration = pgbackrest.Configuration("files")
         configuration.write(options)
         configuration.run("repo-ls")
@@ -74,7 +75,7 @@ class Copier:
         except Problem as problem:
             if problem.code != restic.LOCKED:
                 raise Problem("BackupFailed", str(problem)) from None
-            # Only this pod writes, so the lock is from a restic that was killed.
+            # Only this pod writes to the repository, so the lock was left by a killed restic and is safe to remove.
             tool.run("unlock", "--remove-all")
             tool.run(*arguments, timeout=LONGEST_COPY_SECONDS, cwd=self.path)
         self.list_copies(tool)
@@ -134,7 +135,7 @@ class Copier:
             except Exception as error:
                 self.problem = error if isinstance(error, Problem) else Problem("BackupFailed", repr(error))
                 logger.error("%s", self.problem)
-                if self.requested == requested:  # a request that came meanwhile gets an attempt of its own, at once
+                if self.requested == requested:  # otherwise a newer backup request came meanwhile, which is tried at once
                     self.failures += 1
                 longest = LONGEST_RETRY_SECONDS if self.problem.reason == "BackupFailed" else 30
                 pause, in_a_row = min(FIRST_RETRY_SECONDS << min(in_a_row, 8), longest), in_a_row + 1
@@ -153,7 +154,7 @@ class Copier:
         return 200, {"requested": self.requested, "failures": self.failures}
 
     def list_now(self, body: dict[str, Any]) -> tuple[int, Any]:
-        """Lists the copies. `restores` in the response is the copy that a restore to `time` would use."""
+        """Lists the file backups. `restores` in the response names the backup that a restore to `time` would use."""
         try:
             target = copies.seconds_of(str(body["time"])) if body.get("time") else None
             found = self.list_copies(self.connect()) or []

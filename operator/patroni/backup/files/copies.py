@@ -1,4 +1,4 @@
-"""The copies in a repository: which one restores a moment, and which ones have expired. A copy is a snapshot of restic."""
+"""Selects backups of the file bucket: those that restore a given time, and those that have expired. A `Copy` is one restic snapshot."""
 import dataclasses
 import datetime
 import json
@@ -13,7 +13,7 @@ from .restic import NO_REPOSITORY, Restic
 class Copy:
     id: str
     volume: str  # the ID of the volume that it was taken from
-    started: int  # rounded down, so that the copy has every file that existed at this time
+    started: int  # Unix seconds; rounded down, so that the backup never seems to have started later than it did
     finished: int = 0
     files: int = 0
     bytes: int = 0
@@ -32,7 +32,7 @@ def copy_of(snapshot: dict[str, Any]) -> Copy:
 
 
 def read(restic: Restic) -> list[Copy] | None:
-    """Returns the copies, oldest first, or None if there is no repository. It writes nothing."""
+    """Returns the backups, oldest first, or None if the repository does not exist. It writes nothing to the repository, not even a lock."""
     try:
         snapshots = json.loads(restic.run("snapshots", "--json", "--no-lock"))
     except Problem as problem:
@@ -43,8 +43,8 @@ def read(restic: Restic) -> list[Copy] | None:
 
 
 def for_moment(copies: list[Copy], target: float | None) -> Copy | None:
-    """Returns the first copy after the target, or else the newest, of the volume that the bucket had at that time. The next copy of another
-    volume would show an empty bucket."""
+    """Returns the first backup after the time `target`, or else the newest. If the file bucket's volume was ever replaced, only backups of
+    the volume in use at `target` count, because the first backup of a later volume would be empty."""
     if not copies or target is None:
         return copies[-1] if copies else None
     volume = next((one for one in reversed(copies) if one.started <= target), copies[0]).volume
@@ -53,7 +53,8 @@ def for_moment(copies: list[Copy], target: float | None) -> Copy | None:
 
 
 def before(copies: list[Copy], chosen: Copy, target: float) -> list[Copy]:
-    """Returns the copies, newest first, that may have files which `chosen` lacks. The last of them ended before the target."""
+    """Returns the backups before `chosen` that a restore to the time `target` also needs, newest first. They may have files that were
+    deleted before `chosen` was taken. The list ends with the first backup that finished before `target`."""
     out = [chosen]
     for one in reversed(copies[:copies.index(chosen)]):
         if one.volume == chosen.volume and out[-1].finished >= int(target):
@@ -62,7 +63,8 @@ def before(copies: list[Copy], chosen: Copy, target: float) -> list[Copy]:
 
 
 def expired(own: list[Copy], oldest_needed: float) -> list[Copy]:
-    """Returns the expired copies. A file may be deleted just before the next copy, so the age of that next copy decides."""
+    """Returns the backups that no restore to the time `oldest_needed` or later needs. A backup is needed while the next one started after
+    `oldest_needed`, because a file that was deleted between the two exists only in the earlier backup."""
     return [one for one, following in zip(own, own[1:]) if following.started <= oldest_needed]
 
 

@@ -1,5 +1,5 @@
-"""python3 -m scalableapp.backup.files.request HOST now|full|discard|list [TIME]: asks the sidecar of the bucket's pod, for the
-scheduled Job and the kubectl plugin. Prints JSON."""
+"""python3 -m scalableapp.backup.files.request HOST now|full|discard|list [TIME]: sends a request to the backup sidecar of the bucket's pod,
+and prints the JSON response. The scheduled Job and the kubectl plugin run this."""
 import sys
 
 from .. import request

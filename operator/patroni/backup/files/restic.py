@@ -17,17 +17,18 @@ from ..pgbackrest import Problem
 BUNDLE = os.path.dirname(paths.BIN)
 FOLDER = "files"  # restic's folder in the repository, beside pgBackRest's folders
 SERVER_PORT = 8000
-AUTHORITY = os.path.join(paths.MOUNTS, "authority", "ca.crt")  # the CA of the REST server's certificate
+AUTHORITY = os.path.join(paths.MOUNTS, "authority", "ca.crt")  # the CA of the restic rest-server in the backup pod
 USER = "files"
 FILES_SKIPPED, NO_REPOSITORY, LOCKED, WRONG_PASSWORD = 3, 10, 11, 12
 SECRET_VARIABLES = ("RESTIC_PASSWORD", "RESTIC_REST_PASSWORD", "AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN",
                     "AZURE_ACCOUNT_KEY", "AZURE_ACCOUNT_SAS")
-TEST_OPTIONS = os.environ.get("SCALABLEAPP_RESTIC_OPTIONS", "").split()  # for emulators
-READ_OF_ERRORS = 65536  # bytes; restic prints a line for each file that fails
+TEST_OPTIONS = os.environ.get("SCALABLEAPP_RESTIC_OPTIONS", "").split()  # extra options for tests against storage emulators
+READ_OF_ERRORS = 65536  # the most bytes of stderr to read; restic prints a line for each file that fails
 
 
 def command_of(program: str) -> list[str]:
-    """Returns the command that runs a program through the bundle's loader, because the image has no loader in the usual place."""
+    """Returns the command that runs a program through the ld.so shipped with it, because the image has no dynamic loader in the usual
+    place."""
     tools = os.path.join(BUNDLE, "lib", "tools")
     return [os.path.join(tools, "ld.so"), "--inhibit-cache", "--library-path", tools,
             os.path.join(os.path.dirname(BUNDLE), "bucket", "bin", program)]
@@ -35,11 +36,11 @@ def command_of(program: str) -> list[str]:
 
 def one_line(text: str, secrets: list[str]) -> str:
     lines = [line.strip() for line in text.split("\n") if line.strip()] or ["it printed no reason"]
-    # The last line of a failed restore only counts the errors.
+    # The line "Fatal: There were N errors" of a failed restore is skipped, because it gives no cause.
     line = next((one for one in lines if one.startswith("Fatal: ") and "There were" not in one), lines[0]).replace("Fatal: ", "")
     line = re.sub(r"(create|unable to open) repository at \S+( failed)?: ", "", line)
     line = " ".join([line, *re.findall(r"^(?:RESPONSE|ERROR CODE:) (.*)", text, re.MULTILINE)[:2]])  # Azure puts details on further lines
-    line = re.sub(r"\?\w+=[^\s\"]+", "", line)  # removes a SAS token, whatever its encoding
+    line = re.sub(r"\?\w+=[^\s\"]+", "", line)  # removes URL queries, which may hold an Azure SAS token
     for secret in secrets:
         line = line.replace(secret, "***")
     return re.sub(r"[^ -~]", "?", line)[:pgbackrest.LONGEST_MESSAGE]
@@ -53,7 +54,7 @@ def skipped_only_deleted_files(errors: IO[bytes]) -> bool:
 
 
 def inherited_environment(repository: str) -> dict[str, str]:
-    """Returns this process's environment for restic. The proxy variables are dropped for a store inside the cluster."""
+    """Returns this process's environment for restic, without the proxy variables if the repository is inside the cluster."""
     host = re.search(r"://([\w.-]+)", repository)
     is_direct = host is not None and network.is_in_cluster(host[1])
     return {name: value for name, value in os.environ.items() if not (is_direct and name.lower() in ("http_proxy", "https_proxy"))}
@@ -65,7 +66,7 @@ class Restic:
     options: tuple[str, ...] = ()
 
     def run(self, *arguments: str, timeout: float | None = 120, cwd: str | None = None) -> str:
-        # restic's memory use grows with the number of threads and with the garbage that Go keeps.
+        # GOMAXPROCS and GOGC are set low to limit restic's memory use.
         environment = {**inherited_environment(self.environment.get("RESTIC_REPOSITORY", "")), "GOMAXPROCS": "2", "GOGC": "25",
                        "RESTIC_CACHE_DIR": os.path.join(tempfile.gettempdir(), "restic"), **self.environment}
         command = [*command_of("restic"), "--quiet", *TEST_OPTIONS, *self.options, *arguments]
@@ -86,7 +87,7 @@ class Restic:
                                           "`database.backup.resources.limits.memory`", code)
         if code == WRONG_PASSWORD:
             raise Problem("WrongPassphrase", "the passphrase does not decrypt the copies of the files", code)
-        if text.startswith('{"message_type":"exit_error"'):  # with --json
+        if text.startswith('{"message_type":"exit_error"'):  # with --json, restic prints its error as JSON
             text = json.JSONDecoder().raw_decode(text)[0]["message"]
         secrets = [self.environment[name] for name in SECRET_VARIABLES if name in self.environment]
         raise Problem("RepositoryUnavailable", f"restic {arguments[0]} {what}: {one_line(text, secrets)}", code)
@@ -101,7 +102,7 @@ def renamed(options: pgbackrest.Options, names: dict[str, str]) -> dict[str, str
 
 
 def in_s3(options: pgbackrest.Options, path: str) -> Restic:
-    """Configures restic for S3. Without keys, restic finds the pod's identity by the same variables as pgBackRest."""
+    """Configures restic for S3. Without access keys, restic uses the pod's cloud identity, from the same variables as pgBackRest."""
     keys = renamed(options, {"AWS_ACCESS_KEY_ID": "repo1-s3-key", "AWS_SECRET_ACCESS_KEY": "repo1-s3-key-secret",
                              "AWS_SESSION_TOKEN": "repo1-s3-token"})
     region = options["repo1-s3-region"]
@@ -142,7 +143,7 @@ def in_bucket(options: pgbackrest.Options, path: str) -> Restic:
 
 
 def unreachable(host: str) -> str:
-    """Returns why the backup pod's server does not answer, or an empty string if it does. restic would retry for 15 minutes."""
+    """Returns why restic's rest-server in the backup pod is unreachable, or "". This fails fast, whereas restic retries for 15 minutes."""
     try:
         with socket.create_connection((host, SERVER_PORT), timeout=5) as connection:
             ssl.create_default_context(cafile=AUTHORITY).wrap_socket(connection, server_hostname=host).close()

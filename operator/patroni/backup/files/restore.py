@@ -1,7 +1,8 @@
-"""python3 -m scalableapp.backup.files.restore RESTORE VOLUME: the init container of a bucket with `database.restore`. Once for each
-volume it adds the backed-up files that the volume lacks. It only reads the repository. RESTORE is the JSON of contract.Restore.
+"""Restores the files of the application's bucket if the spec has `database.restore`. It runs as an init container of the bucket's pod. Once
+per volume, it adds the backed-up files that the volume lacks. It never writes to the backup repository.
 
-Its termination message is the JSON of the result, or FAILED and the reason."""
+Usage: python3 -m scalableapp.backup.files.restore RESTORE VOLUME, where RESTORE is a contract.Restore as JSON. The container's termination
+message is the result as JSON, or FAILED and the reason."""
 import json
 import os
 import shutil
@@ -18,7 +19,7 @@ from . import copies, restic, volume
 
 
 def connect(source: contract.RestoreSource) -> restic.Restic | None:
-    """Opens the source's repository. Returns None if the source never copied files, but not if it is merely unreachable."""
+    """Opens the repository to restore from. Returns None if the source never backed up files, and raises if it is merely unreachable."""
     if kind := stores.kind_of(source):
         options = stores.bucket_options(source, PREFIX)
         configuration = pgbackrest.Configuration("files")
@@ -27,7 +28,7 @@ def connect(source: contract.RestoreSource) -> restic.Restic | None:
     if paths.secret("authority", "ca.crt") is None:
         raise Problem("SecretMissing", f'the Secret "{source.ca_secret_name}" does not exist: `from.application` must name a '
                                        "ScalableApp in this namespace that has its backups on a PVC")
-    if "AGENT_PASSWORD" not in os.environ:  # the variable's Secret is created before the first copy, and never deleted
+    if "AGENT_PASSWORD" not in os.environ:  # the variable's Secret is missing if the source has never backed up files
         return None
     if paths.secret(PREFIX + "encryption", "passphrase") is None:
         raise Problem("SecretMissing", f'the Secret "{source.encryption_secret_name}" has no `passphrase`: set '
@@ -39,7 +40,8 @@ def connect(source: contract.RestoreSource) -> restic.Restic | None:
 
 
 def reserve_existing(objects: str, staging: str) -> None:
-    """Stages an empty placeholder for each existing file. restic skips those, so the volume needs no room for a second version."""
+    """Creates an empty placeholder in `staging` for each file that the bucket already has in `objects`. restic then skips these files, so
+    they do not take space on the volume twice."""
     os.makedirs(staging, exist_ok=True)
     with os.scandir(objects) as entries:
         for entry in entries:
@@ -59,20 +61,21 @@ def move_missing(staging: str, objects: str) -> None:
 
 
 def add_settings(staging: str, objects: str) -> None:
-    """Restores the bucket's CORS rules and tags, which are attributes of its folder. Its owner and policy come from the spec."""
+    """Restores the bucket's CORS rules and tags, which are xattrs of its folder. The bucket's owner and policy come from the spec
+    instead."""
     for name in set(os.listxattr(staging)) - {*os.listxattr(objects), OWNER_ATTRIBUTE, POLICY_ATTRIBUTE}:
         if name.startswith("user."):
             os.setxattr(objects, name, os.getxattr(staging, name))
 
 
 def set_aside_newer(staging: str, target: float, aside: str) -> None:
-    """Moves away the files that were written after the target, so that an earlier copy can supply the version of that moment."""
+    """Moves the files that were written after the time `target` to `aside`, so that an earlier backup can supply an older version."""
     for name in os.listdir(staging):
         path = os.path.join(staging, name)
         status = os.lstat(path)
         if stat.S_ISDIR(status.st_mode):
             set_aside_newer(path, target, os.path.join(aside, name))
-            if not os.listdir(path) and "user.etag" not in os.listxattr(path):  # with an ETag, a folder is an object
+            if not os.listdir(path) and "user.etag" not in os.listxattr(path):  # a folder with an ETag is an S3 object, and stays
                 os.rmdir(path)
         elif status.st_mtime > target:
             os.makedirs(aside, exist_ok=True)
@@ -80,7 +83,8 @@ def set_aside_newer(staging: str, target: float, aside: str) -> None:
 
 
 def add_files(tool: restic.Restic, sources: list[copies.Copy], target: float | None, path: str) -> None:
-    """Adds missing files from `sources`, newest first. Only complete files reach the bucket, as a retry would keep a partial one."""
+    """Adds missing files from the backups `sources`, newest first. Files are restored into a staging folder and then moved into place.
+    After a crash, a retry would otherwise find a half-written file and keep it."""
     objects, work = os.path.join(path, volume.OBJECTS), os.path.join(path, volume.STAGING)
     staging = os.path.join(work, volume.OBJECTS)
     shutil.rmtree(work, ignore_errors=True)
@@ -96,7 +100,7 @@ def add_files(tool: restic.Restic, sources: list[copies.Copy], target: float | N
             add_settings(staging, objects)
             move_missing(staging, objects)
             shutil.rmtree(staging)
-        # A newer version is better than none.
+        # A file that has no version from before `target` gets its oldest later version, which is better than none.
         for copy in reversed(sources):
             move_missing(os.path.join(work, copy.id), objects)
         os.sync()

@@ -1,5 +1,6 @@
-"""python3 -m scalableapp.backup.files.server FOLDER NAME...: the sidecar of a backup pod with a volume. It runs restic's REST server
-on the repository in FOLDER, with a certificate for the names. The server gets only encrypted data."""
+"""The sidecar that stores backups of the bucket's files on the backup pod's volume. It runs restic's REST server on the repository in
+FOLDER, with a TLS certificate for each host NAME. The server gets only encrypted data.
+Usage: python3 -m scalableapp.backup.files.server FOLDER NAME..."""
 import base64
 import hashlib
 import os
@@ -16,7 +17,7 @@ LOGINS = "logins"
 
 
 def start(folder: str) -> "subprocess.Popen[bytes]":
-    # The password is random, so a fast hash does not weaken it.
+    # SHA-1 is enough for the htpasswd file, because the password is random and cannot be guessed.
     digest = base64.b64encode(hashlib.sha1(os.environ["AGENT_PASSWORD"].encode()).digest()).decode()
     paths.write_private(LOGINS, f"{restic.USER}:{{SHA}}{digest}\n")
     return subprocess.Popen([*restic.command_of("rest-server"), "--path", folder, "--listen", f"{paths.LISTEN}:{restic.SERVER_PORT}",
@@ -25,7 +26,7 @@ def start(folder: str) -> "subprocess.Popen[bytes]":
 
 
 def main(folder: str, *names: str) -> None:
-    """Keeps running whatever the server does: a container that exits would also stop the WAL archive of its pod."""
+    """Runs restic's server and restarts it when it ends. This process must not exit, as that would also stop the pod's WAL archiving."""
     stop = threading.Event()
     signal.signal(signal.SIGTERM, lambda *_: stop.set())
     signer = certificates.Signer(list(names), is_client=False)
@@ -33,7 +34,7 @@ def main(folder: str, *names: str) -> None:
     while not stop.is_set():
         try:
             if paths.write_private(os.path.basename(certificates.OWN), signer.current(time.time())) and server:
-                server.terminate()  # the server reads its certificate only at startup, and restic retries a failed request
+                server.terminate()  # restarts the server to load the new certificate; restic retries a failed request
                 server.wait()
             if server is None or server.poll() is not None:
                 server = start(folder)

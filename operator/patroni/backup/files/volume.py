@@ -1,9 +1,9 @@
-"""The files that backups and restores keep on the bucket's volume."""
+"""The paths and state files that backups and restores use on the volume that stores the application's S3 bucket."""
 import contextlib
 import os
 
 OBJECTS = "files"
-UNFINISHED = os.path.join(OBJECTS, ".sgwtmp")  # versitygw's uploads in progress
+UNFINISHED = os.path.join(OBJECTS, ".sgwtmp")  # where versitygw, the S3 server, keeps uploads in progress
 STAGING = os.path.join(UNFINISHED, "restore")
 ID = os.path.join("backup", "volume")
 RESTORING = os.path.join("backup", "restoring")  # exists once a restore has begun
@@ -36,7 +36,7 @@ def largest_folder(volume: str) -> int:
     """Returns the largest number of entries in one folder, which determines how much memory restic needs."""
     most, folders = 0, [os.path.join(volume, OBJECTS)]
     while folders:
-        # The application may delete a folder meanwhile, and restic reports any other error.
+        # Errors are ignored: the application may delete a folder meanwhile, and restic reports any other error during the backup.
         with contextlib.suppress(OSError), os.scandir(folders.pop()) as entries:
             for count, entry in enumerate(entries, 1):
                 most = max(most, count)
@@ -46,7 +46,8 @@ def largest_folder(volume: str) -> int:
 
 
 def id_of(volume: str) -> str:
-    """Returns the volume's ID, creating it if needed. The ID keeps an empty bucket's copies from displacing those of a lost volume."""
+    """Returns the volume's ID, creating it if needed. Each backup carries this ID, and retention is applied per ID. Otherwise the backups
+    of a new, empty volume would make those of a lost volume expire."""
     found = read(volume, ID)
     if found is None:
         found = os.urandom(8).hex()

@@ -1,14 +1,15 @@
-"""Replicates the tables of `sharding.copiedTables` from `app` to every shard. The bundle's README has the design."""
+"""Replicates `sharding.copiedTables` from the main database `app` to every shard. operator/patroni/README.md has the design."""
 from ... import contract
 from .. import tables
 
-NAME = "scalableapp_shared"  # names the slot, the publication and each copy's trigger, and prefixes a request to compare
-MOST_KEYS = 5000  # the most keys of one table that wait for one shard; a comparison finds the others
-# Each database has its own record of migrations. Django's two other tables are ordinary data once the spec names them.
+NAME = "scalableapp_shared"  # names the replication slot, the publication, the shards' triggers, and a WAL message that requests a resync
+MOST_KEYS = 5000  # the most changed rows queued per table and shard; with more, the changes are found by comparing the whole table
+# The tables in which frameworks list their applied migrations. They are not replicated, because each database keeps its own list. The two
+# Django tables that are subtracted here hold ordinary data.
 OF_MIGRATIONS = set(tables.BOOKKEEPING) - {"django_content_type", "auth_permission"}
 
-Key = tuple[str, ...]  # a key's columns as text; () stands for all rows of a table without a key
-Keys = dict[Key, bool]  # the value is true if a statement has deleted the row in `app`
+Key = tuple[str, ...]  # a row's primary key as texts; () stands for all rows of a table without a key
+Keys = dict[Key, bool]  # maps the key of each changed row to whether a DELETE removed the row from the database `app`
 
 
 def listed(wanted: contract.Tables) -> tuple[str, ...]:

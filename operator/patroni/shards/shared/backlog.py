@@ -1,4 +1,6 @@
-"""What one shard's copies of the shared tables still need."""
+"""Tracks the pending work of replicating the tables of `sharding.copiedTables` from the main database `app` to each shard.
+
+Changed rows are queued by primary key. A "comparison" scans a shard's copy of a table for other rows that differ from `app`."""
 import dataclasses
 import time
 
@@ -10,7 +12,7 @@ RETRY_SECONDS = 3
 
 @dataclasses.dataclass
 class Backlog:
-    """The pending work for one table in one shard. Times are in seconds since 1970, like those of commits."""
+    """The pending work for one table in one shard. Times are Unix times in seconds, like the transactions' commit times."""
     shard: str
     table: str
     keys: Keys = dataclasses.field(default_factory=dict)  # the rows to write
@@ -18,13 +20,16 @@ class Backlog:
     comparisons: int = 0  # the pending comparisons; 2 means that another follows the running one
     compared_to: Key | None = None
     changed_since: float | None = None
-    in_doubt_since: float | None = None  # since when changes may have been missed, which a comparison has to find
+    in_doubt_since: float | None = None  # the time since which changes may have been missed; a comparison clears it
     next_attempt: float = 0
     next_for_left: float = 0
     problem: str = ""  # the error of the last attempt
-    kept_for: str = ""  # a table that refers to rows in `left`
-    differs: bool = False  # the copy has rows of its own, and is not replicated
-    replaced: list[int] = dataclasses.field(default_factory=list)  # the IDs of a migration's rows that `app` has given to others
+    kept_for: str = ""  # a table whose foreign key prevents the deletion of rows in `left`
+    # True if the shard's copy already differed from the table in the database `app` when replication was to begin. Such a copy is not
+    # replicated.
+    differs: bool = False
+    # The IDs that a migration gave to new rows in this shard, while the database `app` gave the same IDs to other rows.
+    replaced: list[int] = dataclasses.field(default_factory=list)
 
     @property
     def is_due(self) -> bool:
@@ -35,7 +40,8 @@ class Backlog:
         return min(filter(None, (self.changed_since, self.in_doubt_since)), default=None)
 
     def compare(self, in_doubt_since: float | None) -> None:
-        """Requests a comparison. A running one is finished first, or a stream of bulk changes would keep it from the last rows."""
+        """Requests a comparison. A running one is not restarted, because frequent bulk changes could then keep it from ever finishing. A
+        second one is queued instead."""
         self.comparisons = 1 if self.compared_to is None else 2
         self.in_doubt_since = self.in_doubt_since or in_doubt_since
 
@@ -44,7 +50,9 @@ class Backlog:
         is_full = bool(keys) and len(self.keys) >= MOST_KEYS
         if is_full or self.table in transaction.to_compare:
             self.compare(transaction.committed)
-        if is_full:  # a comparison finds the other rows, but cannot tell a deletion from a loss
+        # A full queue takes no more inserts or updates, because the comparison will find them. It still takes deletions: a comparison
+        # cannot tell whether a row that the database `app` lacks was deleted or lost in a failover.
+        if is_full:
             keys = {key: True for key, is_deleted in keys.items() if is_deleted and len(self.keys) < 3 * MOST_KEYS}
         if keys:
             self.keys.update(keys)

@@ -1,6 +1,7 @@
-"""Finds the rows in which a shard's copy differs from `app`, one range of keys at a time.
+"""Finds the rows in which a shard's copy of a table differs from the original in the database `app`, one range of keys at a time.
 
-The two sides need no common snapshot: the slot reports every row that changes meanwhile, and writing an equal row changes nothing."""
+The two tables need not be read at the same instant. A row that changes in between is reported by the replication slot anyway, and copying a
+row that only seemed to differ is harmless."""
 from typing import Any
 
 from . import MOST_KEYS, Key, origin, shapes, writer
@@ -8,8 +9,8 @@ from .shapes import Shape
 
 
 def step(app: origin.Origin, in_app: Shape, cursor: Any, in_shard: Shape, low: Key | None) -> tuple[Key | None, dict[Key, bool]]:
-    """Compares rows after `low`. Returns the last key that it has compared, or None at the end, and for each row that differs whether
-    `app` has it."""
+    """Compares the next chunk of rows after the key `low`. Returns the chunk's last key (None at the end of the table), and a map from the
+    key of each differing row to whether `app` has that row."""
     in_shard, columns = writer.paired(in_app, in_shard)
     with app.session() as reader:
         high = origin.end_of_chunk(reader, in_app, low)

@@ -1,4 +1,5 @@
-"""The thread that keeps the shared tables current in the shards of one cluster. A cluster that is down therefore delays no other."""
+"""A Courier thread replicates the shared tables (`sharding.copiedTables`) from the database `app` to the shards of one cluster. Each
+cluster has its own thread, so a cluster that is down delays no other."""
 import collections
 import contextlib
 import dataclasses
@@ -19,10 +20,10 @@ from .backlog import RETRY_SECONDS, Backlog
 from .origin import Origin, Rows
 from .stream import Stream, Transaction
 
-PAUSE_SECONDS = 0.05  # between two rounds
-COMPARE_SECONDS = 0.5  # the time that one round may spend on comparisons
+PAUSE_SECONDS = 0.05
+COMPARE_SECONDS = 0.5  # the time that one round may spend comparing the shards' tables with those in the database `app`
 COMPARE_EVERY_SECONDS = 60
-MOST_SHARE_OF_TIME = 0.02  # the limit for routine comparisons, which no change has caused
+MOST_SHARE_OF_TIME = 0.02  # the largest share of this thread's time that the periodic comparisons may take
 STREAM_SECONDS = 1
 MOST_WAITING_KEYS = 40 * MOST_KEYS
 BUSY = (errors.LockNotAvailable, errors.DeadlockDetected)
@@ -30,18 +31,18 @@ BUSY = (errors.LockNotAvailable, errors.DeadlockDetected)
 
 @dataclasses.dataclass
 class Common:
-    """What the couriers of one slot share."""
+    """The state shared by all Courier threads that are fed from one replication slot."""
     names: tuple[str, ...]
     origin: Origin
     stream: Stream
-    new_copies: set[tuple[str, str]]  # each shard and table that did not exist when it was shared, and so has no rows of its own
-    is_held: Callable[[], bool]  # whether a migration is due or running
+    new_copies: set[tuple[str, str]]  # (shard, table) of copies created after sharing began; they hold no data of the shard's own
+    is_held: Callable[[], bool]  # whether a schema migration is due or running; "held" because shard moves wait for it
 
 
 def text_of(error: Problem | psycopg2.Error) -> str:
     if isinstance(error, BUSY):
         return "a long transaction holds a lock on it: end that transaction, or wait"
-    if isinstance(error, psycopg2.DataError):  # the error's message would quote the value
+    if isinstance(error, psycopg2.DataError):  # PostgreSQL's message is left out, because it would quote the user's data
         return f"a value does not fit the copy's column ({type(error).__name__}): run the migration in every database"
     if isinstance(error, psycopg2.IntegrityError):
         return source.text_of(error) + ": give the table the same columns and constraints in every database"
@@ -52,11 +53,13 @@ class Courier:
     def __init__(self, number: int, host: str, common: Common, behind_since: float) -> None:
         self.number, self._host, self._common = number, host, common
         self._inbox: collections.deque[Transaction] = collections.deque()
-        self._received = self._taken = 0  # counts of keys; each has only one thread that writes it
+        self._received = self._taken = 0  # rows added to and taken from the inbox; only one thread writes each count
         self._wake, self._is_stopped = threading.Event(), False
         self._sessions = contextlib.ExitStack()
         self._cluster: Cluster | None = None
-        self._copies: dict[tuple[str, int], dict[str, Backlog]] = {}  # by shard and epoch; replaced as a whole for other threads
+        # The pending work by (shard, epoch) and then by table. The epoch rises when a shard moves. Other threads read this dict, so it is
+        # replaced and never changed in place.
+        self._copies: dict[tuple[str, int], dict[str, Backlog]] = {}
         self._was_held = common.is_held()
         self._compared_at, self._comparing_seconds = time.monotonic(), 0.0
         self._out_of_reach_since: float | None = behind_since
@@ -76,11 +79,12 @@ class Courier:
 
     @property
     def _is_migrating(self) -> bool:
-        """Whether a migration is due or running, or has ended and its comparison is not planned yet."""
+        """Whether a migration is due or running, or has just ended and `_plan_comparisons` has not noticed that yet."""
         return self._was_held or self._common.is_held()
 
     def deliver(self, transaction: Transaction) -> None:
-        """Queues a transaction from the slot's thread. If too many keys wait, the courier stops, and its successor compares."""
+        """Queues a transaction, and is called from the replication slot's thread. If too many rows are queued, this Courier stops, and its
+        replacement catches up by comparing the tables."""
         self._received += size_of(transaction)
         if self._received - self._taken > MOST_WAITING_KEYS:
             self.stop()
@@ -92,7 +96,7 @@ class Courier:
         return [backlog for of_shard in self._copies.values() for backlog in of_shard.values()]
 
     def delays(self) -> Iterator[tuple[float, str]]:
-        """Yields since when something is behind, and why."""
+        """Yields the start time and the cause of each current replication delay."""
         if since := self._out_of_reach_since:
             yield since, f"cluster {self.number}: {self._problem or 'it does not answer'}"
         with contextlib.suppress(IndexError):
@@ -139,7 +143,7 @@ class Courier:
                         backlog.failed(text_of(error), 1)
 
     def _find_shards(self) -> None:
-        """Finds this cluster's shards. A new session or a newly moved shard causes a comparison, as writes may have been lost."""
+        """Finds this cluster's shards. After a reconnect or a shard's move, changes may be missing, so the tables are compared again."""
         try:
             if self._cluster is None:
                 self._cluster = Cluster(self.number, self._host, self._sessions.enter_context(access.server(self._host).connect()))
@@ -160,7 +164,8 @@ class Courier:
         self._out_of_reach_since = None
 
     def _plan_comparisons(self) -> None:
-        """Schedules comparisons, because no slot reports a migration or a direct session in a shard, or what ALTER TABLE does to rows."""
+        """Schedules comparisons of the shards' tables with those in the database `app`. They find what the replication slot misses: direct
+        writes in a shard, and rows changed by ALTER TABLE."""
         is_held, now = self._common.is_held(), time.monotonic()
         has_migrated, self._was_held = self._was_held and not is_held, is_held
         if any(backlog.comparisons and not backlog.problem for backlog in self.backlogs()):
@@ -173,8 +178,8 @@ class Courier:
                 backlog.next_attempt = 0
 
     def _read(self) -> tuple[dict[str, shapes.Shape], dict[tuple[str, str], Rows]]:
-        """Returns the tables of `app`, and the rows to write by shard and table. They are of one snapshot, and include every change
-        that the snapshot sees, so that a shard gets whole transactions."""
+        """Returns the table definitions in the database `app`, and the rows to write by shard and table. The rows come from one snapshot
+        and include every transaction visible in it, so a shard never gets part of a transaction."""
         found: dict[tuple[str, frozenset[Key]], Rows] = {}
         rows, backlogs = {}, self.backlogs()
         with self._common.origin.snapshot() as snapshot:
@@ -195,7 +200,7 @@ class Courier:
                             with writer.savepoint(snapshot.cursor):
                                 found[wanted] = snapshot.read(*wanted)
                         rows[backlog.shard, backlog.table] = found[wanted]
-                    except psycopg2.DataError:  # the key has changed since these rows did
+                    except psycopg2.DataError:  # the queued keys no longer fit the table's primary key, so the table is compared instead
                         backlog.keys = {}
                         backlog.compare(time.time())
                     except (Problem, psycopg2.ProgrammingError) as error:
@@ -224,21 +229,23 @@ class Courier:
                     backlog.succeeded()
 
     def _write(self, cursor: Any, backlog: Backlog, in_shard: shapes.Shape, rows: Rows) -> writer.Writer:
-        """Writes a backlog's rows. ON DELETE actions wait during a migration, because a shard may have foreign keys that `app` lacked when
-        it deleted the row. They also wait for a row that a migration has inserted here, which may not be the deleted one."""
+        """Writes a backlog's rows to the shard. Deleting a row normally runs the shard's ON DELETE actions, such as CASCADE. They are
+        postponed during a schema migration, because the shard may already have a foreign key that the database `app` lacked when it deleted
+        the row. They are also postponed for a row that a migration inserted in this shard: `app` may have deleted another row with that
+        ID."""
         is_migrating, noted = self._is_migrating, inserted.among(cursor, in_shard, backlog.keys)
         keys = {key: is_deleted and not is_migrating and key not in noted for key, is_deleted in backlog.keys.items()}
         one = writer.Writer(cursor, in_shard, keys, rows)
-        if is_migrating and noted:  # the migration's later steps may look for these rows
+        if is_migrating and noted:  # do not yet overwrite the rows that the migration inserted, because its later steps may look for them
             one.left |= noted
             backlog.in_doubt_since = backlog.in_doubt_since or time.time()
         one.write()
-        if noted - one.left:  # a comparison begins by reviewing these rows
+        if noted - one.left:  # rows that a migration inserted were overwritten; a comparison checks whether `app` reused their IDs
             backlog.compare(None)
         return one
 
     def _shape_of(self, cursor: Any, backlog: Backlog, in_app: dict[str, shapes.Shape]) -> shapes.Shape | None:
-        """Returns the shard's table, or None if nothing can be done for it now."""
+        """Returns the definition of the backlog's table in the shard, or None if the table cannot be replicated now."""
         shape = shapes.describe(cursor, backlog.table)
         if shape is None:
             self._common.new_copies.add((backlog.shard, backlog.table))
@@ -254,7 +261,7 @@ class Courier:
 
     def _compare(self, cursor: Any, backlog: Backlog, in_app: shapes.Shape, in_shard: shapes.Shape, enough: float) -> None:
         if not in_shard.is_protected:
-            if backlog.keys:  # these rows may have been compared already
+            if backlog.keys:  # replication to this copy has not begun, so drop the changes; a comparison must check those rows instead
                 backlog.keys, backlog.changed_since = {}, None
                 backlog.comparisons = backlog.comparisons or 1
             if (backlog.shard, backlog.table) in self._common.new_copies or not sql.rows(cursor, f"SELECT FROM {in_shard.rows} LIMIT 1"):
@@ -275,7 +282,8 @@ class Courier:
             finally:
                 self._comparing_seconds += time.monotonic() - started
             if in_shard.is_protected:
-                # A migration reaches `app` last, so the rows that it has added to a shard stay until it has ended.
+                # A migration (`is_held`) runs in the shards before it runs in the database `app`. Until it ends, keep the rows that exist
+                # only in the shard, because `app` may still get them.
                 is_held = self._common.is_held()
                 backlog.keys = {key: backlog.left.get(key, False) for key, exists in different.items() if exists or not is_held}
                 backlog.end_step(reached)
@@ -301,7 +309,8 @@ def size_of(transaction: Transaction) -> int:
 
 @contextlib.contextmanager
 def isolated(backlog: Backlog) -> Iterator[None]:
-    """Keeps one table's error from holding up the others. A lock or a lost connection still ends the visit and its transaction."""
+    """Catches an error and records it in the table's backlog, so that the other tables are still written. Lock errors and lost connections
+    are raised, and end this update of the shard."""
     try:
         yield
     except (psycopg2.OperationalError, psycopg2.InterfaceError):
@@ -313,7 +322,7 @@ def isolated(backlog: Backlog) -> Iterator[None]:
 def allow_replica_role(cluster: Cluster) -> None:
     if cluster.cursor.connection.server_version < 150000:
         raise Problem("shared tables need PostgreSQL 15 or later: upgrade with `database.upgradeTo`")
-    cluster.database(APPLICATION)  # creates the login
+    cluster.database(APPLICATION)  # creates the role that gets the grant below
     worker = access.worker_of(APPLICATION)
     if not cluster.value("SELECT has_parameter_privilege(%s, 'session_replication_role', 'SET')", worker):
         sql.run(cluster.cursor, "GRANT SET ON PARAMETER session_replication_role TO {}", worker)

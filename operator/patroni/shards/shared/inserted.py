@@ -1,7 +1,8 @@
-"""Notices when a shard's rows refer to a shared row that a migration has inserted there, and `app` has given its ID to another row.
+"""Detects ID conflicts in shared tables, which are replicated from the database `app` to a copy in each shard.
 
-To a comparison, that looks like any other change of the row. So a trigger notes what is inserted into a copy, in a table of the shard,
-which outlasts the mover and moves with the shard."""
+A migration runs in every database, so it may insert a row with ID 7 into a shard's copy while `app` gives ID 7 to a different row.
+Replication then overwrites the shard's row, and rows that refer to ID 7 point to the wrong one. Comparing the tables cannot tell that from
+a normal update, so a trigger records such inserts in the table NOTES, which is in the shard and moves with it."""
 import json
 from collections.abc import Iterable
 from typing import Any
@@ -17,8 +18,9 @@ NOTES = f"{guards.SCHEMA}.scalableapp_inserted"
 BATCH = 1000
 CREATE = (f"CREATE TABLE IF NOT EXISTS {NOTES} (copy regclass, id bigint, content text NOT NULL, "
           "is_replaced boolean NOT NULL DEFAULT false, PRIMARY KEY (copy, id))")
-# The mover's own writes fire no trigger. An ID without a default, or beyond its sequence, is a fixed one.
-# An update counts only while the row is the noted one, because the mover may have overwritten it between two steps of the migration.
+# The trigger function that records in the table NOTES each row inserted directly into a shard, not by replication. Only generated IDs are
+# recorded: the key column must have a default, and the ID must not exceed its sequence's last value. An UPDATE also updates the record,
+# unless the row already differed from the record. Such a difference means that replication has overwritten the row.
 NOTE = f"""RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
     root regclass := coalesce(pg_partition_root(TG_RELID), TG_RELID);
@@ -41,7 +43,7 @@ END $$"""
 
 
 def start_noting(cursor: Any, table: tables.Table) -> str:
-    """Returns the statement that gives the copy its trigger."""
+    """Creates the table and function that record inserted rows. Returns SQL that adds their trigger to `table`."""
     guards.define(cursor, "note_inserted()", NOTE)
     cursor.execute(f"SET LOCAL ROLE {APPLICATION}; SET LOCAL client_min_messages = warning; {CREATE}")
     return (f"CREATE OR REPLACE TRIGGER {TRIGGER} AFTER INSERT OR UPDATE ON {table.quoted} FOR EACH ROW "
@@ -49,7 +51,7 @@ def start_noting(cursor: Any, table: tables.Table) -> str:
 
 
 def keep_only(cursor: Any, oids: list[int]) -> None:
-    """Removes the trigger and the notes of all other tables. A partition's trigger goes with that of its table."""
+    """Drops the trigger and the records of all tables but `oids`. Dropping a table's trigger also drops it from the partitions."""
     for name, in sql.rows(cursor, "SELECT tgrelid::regclass::text FROM pg_trigger WHERE tgname = %s AND tgparentid = 0 AND "
                                   "tgrelid <> ALL(%s::oid[])", TRIGGER, oids):
         tables.alter(cursor, name, f"DROP TRIGGER {TRIGGER} ON {name}", attempts=1)
@@ -58,24 +60,23 @@ def keep_only(cursor: Any, oids: list[int]) -> None:
 
 
 def accept(cursor: Any, table: tables.Table) -> None:
-    """Ends the warning: the user has checked the rows that still refer to the replaced ones."""
+    """Clears a table's warning about ID conflicts, after the user has checked the rows that refer to those IDs."""
     cursor.execute(f"DELETE FROM {NOTES} WHERE copy = %s::oid AND is_replaced", (table.oid,))
 
 
 def among(cursor: Any, in_shard: Shape, keys: Iterable[Key]) -> set[Key]:
-    """Returns the keys that have a note."""
+    """Returns those of `keys` whose rows a migration has inserted directly into this shard."""
     return set(keys).intersection(sql.rows(cursor, f"SELECT id::text FROM {NOTES} WHERE copy = %s::oid", in_shard.table.oid))
 
 
 def replaced(cursor: Any, in_shard: Shape) -> list[int]:
-    """Returns the IDs that `app` has given to other rows."""
+    """Returns the IDs that a migration used in this shard, but that belong to different rows in the database `app`."""
     return [one for one, in sql.rows(cursor, f"SELECT id FROM {NOTES} WHERE copy = %s::oid AND is_replaced ORDER BY 1", in_shard.table.oid)]
 
 
 def review(app: Origin, in_app: Shape, cursor: Any, in_shard: Shape) -> None:
-    """Deletes the notes of harmless rows, and marks those of replaced ones. Only for a migration that has ended.
-
-    A note stays undecided while `app` has no row with its ID, because a later row can still take that."""
+    """Checks the records in NOTES after a migration. A record is deleted if no row refers to its ID, or if the database `app` has the same
+    row. It is marked `is_replaced` if `app` has a different row with that ID. If `app` has not used the ID yet, the record stays."""
     of_copy = f"copy = {in_shard.table.oid}::oid"
     if not sql.rows(cursor, f"SELECT FROM {NOTES} WHERE {of_copy} LIMIT 1"):
         return
@@ -98,10 +99,11 @@ def array(ids: Iterable[int]) -> str:
 
 
 def identify(reader: Any, in_app: Shape, noted: dict[int, dict[str, Any]]) -> tuple[set[int], set[int]]:
-    """Returns the IDs under which `app` has the noted row, and those under which it has another.
+    """Compares `noted`, the rows that a migration inserted in a shard, with the rows of the same IDs in the database `app`. Returns the IDs
+    where both are the same row, and the IDs where they are different rows.
 
-    Times, UUIDs and salts differ between two runs of a migration. So a row is the noted one if it is equal except for times and UUIDs,
-    or has one of its texts, such as a name. Neither counts if another row matches as well, which may be the migration's own."""
+    A migration generates different times, UUIDs and password salts in each database. So two rows count as the same if only their times and
+    UUIDs differ, or if one text column, such as a name, is equal. A match is rejected if another row of `app` (a "rival") matches too."""
     key = quoted(in_app.key)
     rows = dict(sql.rows(reader, f"SELECT {key}, row_to_json(t.*) FROM {in_app.rows} AS t WHERE {key} = ANY({array(noted)})"))
     others = set(rows)
@@ -114,12 +116,13 @@ def identify(reader: Any, in_app: Shape, noted: dict[int, dict[str, Any]]) -> tu
                         ROW({quoted(columns, 'r.')})::text COLLATE "C" = ROW({quoted(columns, 't.')})::text COLLATE "C")"""))
 
     def agrees(one: int, column: str) -> bool:
-        """Whether a column has its noted value. A column that the migration added after the row has none, and so agrees."""
+        """Whether the column has the same value in `app` as in the shard's inserted row. A column that was added later always agrees."""
         return column not in noted[one] or json.dumps(noted[one][column]) == json.dumps(rows[one].get(column))
 
     timeless = [name for name, kind in in_app.types.items() if name not in in_app.key and not kind.startswith(("time", "date"))]
     stable = [name for name in timeless if in_app.types[name] != "uuid"]
-    # An older row may well be equal. The migration's own row comes after the one that has taken its ID.
+    # A rival with a lower ID is harmless here. Had an unrelated row taken this ID in `app` first, the migration's own row would have a
+    # higher ID.
     recognize([one for one in others if all(agrees(one, name) for name in stable)], stable, f"r.{key} > t.{key}")
     for name in timeless:
         recognize([one for one in others if isinstance(text := noted[one].get(name), str) and text and agrees(one, name)],

@@ -1,10 +1,11 @@
-"""The event trigger in `app` that takes a shared table out of the publication when it loses its primary key.
+"""An event trigger in the database `app`. When a table that is replicated to all shards loses its primary key, the trigger removes the
+table from the publication.
 
-PostgreSQL refuses UPDATE and DELETE on a published table without a replica identity. A migration may run one in the transaction that
-drops the key, so only that transaction can react in time. REPLICA IDENTITY FULL would not do, because PostgreSQL 18 refuses the same
-statements if such a table has a virtual column.
+PostgreSQL refuses UPDATE and DELETE on a published table without a replica identity. A migration may drop the key and update the table in
+one transaction, so the table must be unpublished within that transaction. REPLICA IDENTITY FULL would not do, because PostgreSQL 18 refuses
+the same statements if such a table has a virtual column.
 
-A superuser owns the function, which runs with the privileges of the migration and calls none of the application's code."""
+A superuser owns the trigger's function, which runs with the privileges of the migration and calls none of the application's code."""
 from typing import Any
 
 from ... import sql
@@ -30,7 +31,7 @@ INSTALL = f"""
 
 
 def watch(superuser: Any, is_wanted: bool) -> None:
-    """Installs or removes the trigger. The role `replica` keeps the application's event triggers from running as the superuser."""
+    """Installs or removes the trigger. `session_replication_role` keeps the application's event triggers from firing as the superuser."""
     found = sql.rows(superuser, "SELECT prosrc FROM pg_event_trigger JOIN pg_proc p ON p.oid = evtfoid WHERE evtname = %s", SCHEMA + "_end")
     if found != ([(BODY,)] if is_wanted else []):
         superuser.execute("SET LOCAL session_replication_role = replica; SET LOCAL client_min_messages = warning; " +

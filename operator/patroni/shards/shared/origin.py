@@ -1,4 +1,5 @@
-"""The shared tables in `app`: their publication, and the one session in which all couriers read them."""
+"""Reads the tables that are copied to every shard (`sharding.copiedTables`) from their source, the database `app`. This module publishes
+the tables for logical replication, and holds the one session through which all replication threads read them."""
 import contextlib
 import dataclasses
 import threading
@@ -13,7 +14,8 @@ from .shapes import Shape
 
 CHUNK_BYTES = 4 << 20
 MOST_BYTES_WITHOUT_KEY = 16 << 20
-# The position up to which no commit waits for a standby. It is null while a standby is needed and missing.
+# Selects the WAL position that the synchronous standbys have confirmed, or the local one if none is required. It is null while a required
+# standby is missing.
 ACKNOWLEDGED = """
     SELECT (CASE WHEN current_setting('synchronous_standby_names') = '' THEN pg_current_wal_flush_lsn() ELSE (
         SELECT min(flush_lsn) FROM pg_stat_replication WHERE sync_state IN ('sync', 'quorum')) END - '0/0')::int8"""
@@ -21,21 +23,22 @@ ACKNOWLEDGED = """
 
 @dataclasses.dataclass(frozen=True)
 class Rows:
-    """The rows that `app` has for some keys."""
+    """The rows that the database `app` has for some primary keys."""
     shape: Shape
-    text: str  # a JSON array, which has the texts of `shape.types` for each row
+    text: str  # a JSON array of rows; each row is an array of the column values as text, in the order of `shape.types`
 
 
 @dataclasses.dataclass(frozen=True)
 class Snapshot:
     cursor: Any
     shapes: dict[str, Shape]
-    position: int  # a WAL position after the commits that the snapshot sees
+    position: int  # a WAL position; every commit that the snapshot sees lies before it
     next_xid: int
     running: frozenset[int]
 
     def sees(self, xid: int) -> bool:
-        """Whether the snapshot sees a 32-bit `xid`. The slot gets a commit before the synchronous standby, and a snapshot after it."""
+        """Whether the snapshot sees the transaction with the 32-bit ID `xid`. A commit that the replication slot has delivered may still be
+        invisible, because snapshots see it only once the synchronous standby has confirmed it."""
         return (xid - self.next_xid) % (1 << 32) >= 1 << 31 and xid not in self.running
 
     def read(self, name: str, keys: Iterable[Key]) -> Rows:
@@ -52,25 +55,26 @@ def describe(cursor: Any, names: Iterable[str]) -> dict[str, Shape]:
 
 
 def outline(found: dict[str, Shape]) -> Any:
-    """Returns what a slot's publication and decoder depend on."""
+    """Returns each table's OID, partitions and key. When this result changes, the caller starts over with a new replication slot."""
     return {name: (shape.table.oid, set(shape.table.leaves), shape.key) for name, shape in found.items()}
 
 
 def publishable(cursor: Any, found: dict[str, Shape], is_held: bool) -> dict[int, str]:
-    """Returns the tables and partitions to publish. One without a key waits for the migration's end, which may give it a new key."""
+    """Returns the tables and partitions to publish. `is_held` is true while a schema migration is due or running. Tables without a replica
+    identity are left out during that time, because publishing them would make PostgreSQL refuse the migration's UPDATE and DELETE."""
     leaves = {oid: leaf for shape in found.values() for oid, leaf in shape.table.leaves.items()}
     waiting = catalog.without_identity(cursor, list(leaves)) if is_held else []
     return {oid: leaf for oid, leaf in leaves.items() if leaf not in waiting}
 
 
 def is_published(cursor: Any, oids: Iterable[int]) -> bool:
-    """Whether the publication has exactly these tables."""
     return sql.rows(cursor, "SELECT ARRAY(SELECT prrelid::int8 FROM pg_publication_rel WHERE prpubid = p.oid ORDER BY 1) "
                             "FROM pg_publication p WHERE pubname = %s", NAME) == [(sorted(oids),)]
 
 
 def publish(cursor: Any, names: Iterable[str], is_held: bool) -> dict[str, Shape]:
-    """Returns the tables that exist. The application owns the publication, because lost_key.py changes it within a migration."""
+    """Publishes the named tables that exist, and returns them. The application's role becomes the publication's owner, because the event
+    trigger in lost_key.py has to alter the publication, and runs as that role during a schema migration."""
     found = describe(cursor, names)
     leaves = publishable(cursor, found, is_held)
     if not is_held:
@@ -112,7 +116,7 @@ class Origin:
 
 
 def end_of_chunk(cursor: Any, shape: Shape, low: Key | None) -> Key | None:
-    """Returns the last key of the rows after `low` that one step of a comparison takes, or None if it takes all."""
+    """Tables are compared with the shards' copies in chunks. Returns the last key of the chunk after `low`, or None for the last chunk."""
     found = shape.key and sql.rows(cursor, f"""
         SELECT key FROM (SELECT {shapes.as_texts(shape.key)} AS key, sum(length(ROW(t.*)::text) + {CHUNK_BYTES // MOST_KEYS}) OVER (
                              ORDER BY {shapes.quoted(shape.key, 't.')} ROWS UNBOUNDED PRECEDING) AS bytes

@@ -1,4 +1,5 @@
-"""The trigger that makes a shard's copy of a shared table read-only. It also marks the copy as one that the mover may overwrite."""
+"""The trigger that makes a shard's copy of a table in `sharding.copiedTables` read-only. The original is in the database `app`. The
+trigger's presence also marks the copy as one that replication may overwrite."""
 from collections.abc import Iterable
 from typing import Any
 
@@ -8,7 +9,7 @@ from .. import APPLICATION, empty, guards, number_of, records, tables
 from ..clusters import Clusters
 from . import NAME, inserted, listed
 
-# Migrations may write to a copy, because they run in every database. The comparison after them brings back the rows of `app`.
+# The trigger function. It lets migrations write, because they run in every shard too. Replication later overwrites what they wrote.
 REFUSE = f"""RETURNS trigger LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$ BEGIN
     IF coalesce(current_setting('{empty.SETTING}', true), '') <> 'on' AND
        (current_setting('{empty.SETTING}', true) = 'off' OR {empty.IS_EXEMPT}) THEN RETURN NULL; END IF;
@@ -18,7 +19,7 @@ END $$"""
 
 
 def protect(cursor: Any, found: Iterable[tables.Table]) -> None:
-    """Makes the copies read-only. The trigger fires for each statement, because an UPDATE of no row is a lost write too."""
+    """Adds the read-only trigger to the tables. It fires per statement, so it refuses even an UPDATE that matches no row."""
     for table in found:
         guards.define(cursor, "refuse_shared()", REFUSE)
         tables.alter(cursor, table.name, inserted.start_noting(cursor, table) + ";" + ";".join(
@@ -41,7 +42,8 @@ def release_others(cursor: Any, wanted: contract.Tables) -> None:
 
 
 def overwrite(clusters: Clusters, wanted: contract.Tables, name: str) -> dict[str, Any]:
-    """Answers `shards overwrite`: marks every copy of the table, accepts its replaced rows, and asks the mover to compare."""
+    """Implements the plugin's `shards overwrite`. It lets replication overwrite each shard's copy of the table, and clears the recorded ID
+    conflicts (inserted.py). A WAL message then makes replication compare the copies with the original and correct them."""
     if name.removeprefix("public.") not in listed(wanted):
         raise Problem(f"{name} is not replicated: name a table of `sharding.copiedTables`")
     shards = [record for record in records.locate(clusters.records).values()

@@ -1,5 +1,6 @@
-"""The duty of cluster 0's primary that runs the slot and the couriers, and reports on them. It stores nothing: whenever the slot or a
-courier is lost, a new one begins, and the copies are compared."""
+"""Replicates the shared tables (`sharding.copiedTables`) from the database `app` to every shard. It runs on cluster 0's primary, with one
+replication slot, and one Courier thread for each cluster. No progress is stored: when the slot or a thread is lost, a new one starts, and
+the tables in the shards are compared with those in `app` to find the missed changes."""
 import contextlib
 import dataclasses
 import logging
@@ -15,13 +16,13 @@ from .courier import Courier
 from .stream import Decoder, Stream, Transaction
 
 WARN_SECONDS = 60
-LAG_STEPS = (3600, 300, 60, 5)  # each change of a tag rewrites the pod
+LAG_STEPS = (3600, 300, 60, 5)  # in seconds; the lag is rounded down to a step, as each new value rewrites the pod's annotation
 
 logger = logging.getLogger(__name__)
 
 
 def has_begun(tag: contract.ShardsTag) -> bool:
-    """Whether a shard has left `app`, or is about to."""
+    """Whether a shard has moved out of the original database `app`, or is about to."""
     return any(cluster >= 0 for cluster in tag.shards or ()) or (tag.move is not None and tag.move.step != "Preparing")
 
 
@@ -30,12 +31,12 @@ class Replicator:
         self._resources = contextlib.ExitStack()
         self._common: courier.Common | None = None
         self._outline: object = None
-        self._couriers: dict[tuple[int, str], Courier] = {}  # by number and host; replaced as a whole for other threads
+        self._couriers: dict[tuple[int, str], Courier] = {}  # by cluster number and host; never changed in place, as other threads read it
         self._new_copies: set[tuple[str, str]] = set()
         self._is_held = self._is_wanted = False
         self._may_be_published = True
         self._stopped_since: float | None = None
-        self._keyless_since: dict[str, float] = {}  # the tables that wait outside the publication; replaced as a whole for other threads
+        self._keyless_since: dict[str, float] = {}  # when each table lost its primary key and was unpublished; never changed in place
         self._problem = ""
 
     def follow(self, settings: contract.Sharding | None, mover: contract.ShardsTag) -> None:
@@ -73,7 +74,8 @@ class Replicator:
         if common and common.stream.is_open:
             with sql.superuser() as cursor:
                 common.stream.confirm(sql.rows(cursor, origin.ACKNOWLEDGED)[0][0] or 0)
-        # A successor inherits the lag, so that a slot or a courier that fails again and again causes the warning too.
+        # `since` is when the oldest current delay began, and a new slot or Courier starts with it. Otherwise each restart after a failure
+        # would reset the lag to zero, and the warning CopiedTablesBehind would never appear.
         since = min((since for since, _ in self._delays()), default=time.time())
         if common is None or not self._is_current(common, names):
             self._stop()
@@ -85,11 +87,12 @@ class Replicator:
         for place in self._couriers.keys() - running.keys():
             self._couriers[place].stop()
         self._couriers, self._stopped_since = {**running, **new}, None
-        for one in new.values():  # started last, so that each gets every change that its first comparison does not see
+        for one in new.values():  # started after they are in `_couriers`, so that _deliver() passes them every change from the start
             one.start()
 
     def _is_current(self, common: courier.Common, names: tuple[str, ...]) -> bool:
-        """Whether the slot can stay. A table that joins the publication needs a new slot, whose creation awaits the unpublished writes."""
+        """Whether the replication slot can be kept. It must be replaced when a table is added to the publication: an open transaction may
+        already have written to that table, and the old slot would miss those writes. Creating a new slot waits for such transactions."""
         if not (common.stream.is_open and common.origin.is_open and common.names == names):
             return False
         with common.origin.session() as cursor:
@@ -132,7 +135,7 @@ class Replicator:
         return delays
 
     def report(self, tag: contract.ShardsTag) -> contract.ShardsTag:
-        """Returns the mover's tag with the lag and the warnings of the shared tables. Another thread calls it."""
+        """Returns the shard status `tag` with the lag and the warnings of the shared tables added. Another thread calls it."""
         if not self._is_wanted:
             return tag
         couriers, now = list(self._couriers.values()), time.time()

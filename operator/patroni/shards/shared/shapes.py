@@ -1,4 +1,4 @@
-"""A shared table as one database has it, and the queries that `app` and a shard both answer."""
+"""Describes a shared table, which is replicated from the database `app` to every shard, and builds SQL for the original and its copies."""
 import dataclasses
 import json
 from collections.abc import Iterable, Sequence
@@ -8,7 +8,7 @@ from ... import contract, sql
 from .. import identity, sequences, tables
 from . import NAME, Key, listed
 
-# The application's triggers and constraints need its search_path, and so do the operators of its extensions' types.
+# The session settings. The default search_path is needed by the application's triggers, constraints and SQL operators.
 SESSION = "SET search_path TO DEFAULT; SET statement_timeout = '60s'; SET lock_timeout = '300ms'"
 DETAILS = f"""
     SELECT relkind = 'p', EXISTS (SELECT FROM pg_trigger WHERE tgrelid = c.oid AND tgname = '{NAME}'), (
@@ -33,7 +33,6 @@ def quoted(columns: Iterable[str], prefix: str = "") -> str:
 
 
 def as_texts(columns: Iterable[str], prefix: str = "") -> str:
-    """Returns SQL for an array of the columns' values."""
     return "ARRAY[" + ", ".join(quoted([name], prefix) + "::text" for name in columns) + "]::text[]"
 
 
@@ -45,23 +44,23 @@ def json_literal(value: Iterable[Any]) -> str:
 class Shape:
     table: tables.Table
     rows: str  # the table in a FROM clause: with its partitions, and without the tables that inherit from it
-    is_protected: bool  # the table is a read-only copy, which the mover may overwrite
+    is_protected: bool  # the table is a read-only copy, which replication may overwrite
     key: tuple[str, ...]
-    types: dict[str, str]  # by column, without generated ones; types have no length, as a cast would cut a longer value off
+    types: dict[str, str]  # the type of each non-generated column, without its length, so that a cast to it truncates no value
     generated_always: frozenset[str]
     counters: dict[str, tuple[str, int | None]]  # each column's sequence and its last value
 
     def relation(self, columns: Sequence[str], source: str) -> str:
-        """Returns a subquery with these columns. source: SQL for a JSON array that has an array of texts for each row."""
+        """Returns a subquery that turns JSON into rows with these columns. `source` is SQL for an array like [["1","a"],["2","b"]]."""
         listed_columns = ", ".join(f"(r ->> {place})::{self.types[name]} AS {quoted([name])}" for place, name in enumerate(columns))
         return f"(SELECT {listed_columns} FROM pg_catalog.jsonb_array_elements({source}::jsonb) AS r)"
 
     def has_key_in(self, source: str) -> str:
-        """Returns a condition on the row `t`."""
+        """Returns an SQL condition that is true if the key of the row `t` is in the JSON array `source`."""
         return f"({quoted(self.key, 't.')}) IN {self.relation(self.key, source)}" if self.key else "true"
 
     def between(self, low: Key | None, high: Key | None) -> str:
-        """Returns the condition for the keys after `low` and up to `high`."""
+        """Returns the SQL condition `low` < key <= `high`. A bound that is None is left out."""
         def values(key: Key) -> str:
             return ", ".join(f"{sequences.literal(text)}::{self.types[name]}" for name, text in zip(self.key, key))
 
@@ -95,7 +94,7 @@ def checksum(cursor: Any, shape: Shape, columns: Sequence[str], low: Key | None,
 
 
 def hashes(cursor: Any, shape: Shape, columns: Sequence[str], low: Key | None, high: Key | None, most: int) -> dict[Key, int]:
-    """Returns the first rows' hashes, in the order of their keys."""
+    """Returns each row's hash by key, for the first `most` rows with `low` < key <= `high`."""
     return {tuple(key): value for key, value in sql.rows(
         cursor, f"SELECT {as_texts(shape.key)}, {hash_of(columns)} FROM {shape.rows} AS t WHERE {shape.between(low, high)} "
                 f"ORDER BY {quoted(shape.key, 't.')} LIMIT {most}")}

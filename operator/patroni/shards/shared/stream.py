@@ -1,7 +1,8 @@
-"""Reads from a temporary logical slot which rows of the shared tables each transaction in `app` has changed.
+"""Reads from a temporary logical slot which rows of `sharding.copiedTables` each transaction in the main database `app` has changed.
 
-This module speaks the replication protocol itself, on the server's Unix socket. psycopg2 would report all that it receives as flushed,
-and while `synchronous_standby_names` is `*`, that would acknowledge commits which no standby has."""
+This module speaks the replication protocol itself, on the server's Unix socket, because psycopg2 reports all received WAL as flushed. With
+`synchronous_standby_names` set to `*`, the server would take that for a standby's confirmation, and acknowledge commits that no standby
+has."""
 import contextlib
 import dataclasses
 import io
@@ -19,17 +20,18 @@ from ...mover import Problem, access, source
 from . import MOST_KEYS, NAME, Key, Keys
 from .shapes import Shape
 
-POSTGRES_EPOCH = 946684800  # the year 2000
+POSTGRES_EPOCH = 946684800  # 2000-01-01 in Unix time
 BATCH_BYTES = 1 << 16
-PAUSE_SECONDS = 0.01  # a busy server sends its position after each commit of any database
+# The pause between reads. A busy server sends its WAL position after each commit in any database, and the pause batches these messages.
+PAUSE_SECONDS = 0.01
 
 
 @dataclasses.dataclass
 class Transaction:
     xid: int
     committed: float  # in seconds since 1970
-    keys: dict[str, Keys] = dataclasses.field(default_factory=dict)  # by table
-    to_compare: set[str] = dataclasses.field(default_factory=set)  # the tables with changes that `keys` lacks
+    keys: dict[str, Keys] = dataclasses.field(default_factory=dict)  # the keys of the changed rows, by table
+    to_compare: set[str] = dataclasses.field(default_factory=set)  # tables to compare row by row, as `keys` lacks some of their changes
 
 
 class Message(io.BytesIO):
@@ -78,7 +80,7 @@ class Decoder:
             self._open.to_compare |= {shape.table.name for shape in self._shapes.values()}
 
     def _note_row(self, message: Message, is_deleted: bool) -> None:
-        """Records the keys of a changed row. An update that changes the key also contains the old row."""
+        """Records the primary key of a changed row. If an update changed the key, both the old and the new key are recorded."""
         oid = message.number(4)
         if (shape := self._shapes.get(oid)) is None:
             return
@@ -98,7 +100,7 @@ class Decoder:
 
 class Stream:
     def __init__(self, app: access.Database, decoder: Decoder) -> None:
-        """Creates the slot, which waits for the open transactions. `app` must be on this member."""
+        """Creates the replication slot, which blocks until open transactions have ended. The database `app` must run in this pod."""
         self._decoder = decoder
         self._position = 0  # all transactions before this position have been delivered
         self._advanced, self._sending = threading.Condition(), threading.Lock()
@@ -132,8 +134,9 @@ class Stream:
         self._send(b"d", struct.pack(">cQQQq?", b"r", self._position, flushed, 0, int((time.time() - POSTGRES_EPOCH) * 1e6), False))
 
     def confirm(self, acknowledged: int) -> None:
-        """Frees the WAL up to a position for which no commit waits. The second report takes the flushed position back, so this client
-        is no candidate for a synchronous standby, and a shutdown waits only until it has received everything."""
+        """Lets the server free WAL up to `acknowledged`, by reporting that position as flushed. It then reports a flushed position of 0, so
+        that the server cannot choose this client as a synchronous standby. With 0, a server that shuts down also waits only until this
+        client has received the WAL, not until it has confirmed it."""
         self._report(min(acknowledged, self._position))
         self._report(0)
 
@@ -146,7 +149,7 @@ class Stream:
                 while len(received) >= 5 and len(received) > (length := int.from_bytes(received[1:5])):
                     kind, body = received[:1], bytes(received[5:length + 1])
                     del received[:length + 1]
-                    if kind in (b"E", b"C", b"Z"):  # the server's log has the cause
+                    if kind in (b"E", b"C", b"Z"):  # the stream has ended or failed; the server's log has the cause
                         return
                     if kind == b"d" and body[:1] == b"w":
                         self._decoder.decode(Message(body[25:]))
@@ -163,7 +166,6 @@ class Stream:
             self._advanced.wait_for(lambda: self._position >= position, seconds)
 
     def close(self) -> None:
-        """Closes the connection, after which the server drops the temporary slot."""
         with contextlib.suppress(OSError):
             self._socket.shutdown(socket.SHUT_RDWR)
         self._reader.join()

@@ -1,7 +1,7 @@
-"""Makes some rows of a shard's copy equal to those in `app`.
+"""Updates given rows of a shard's copy of a shared table (`sharding.copiedTables`) to match the original in the database `app`.
 
-The session has the role `replica`, like a subscription's, so the application's triggers do not fire a second time. PostgreSQL's
-foreign keys are triggers too, so this module enforces those of the shard's own tables."""
+The session sets session_replication_role to `replica`, so the application's triggers, which fired in `app`, do not fire again. That also
+disables foreign keys, so this module itself enforces those that point from the shard's own tables to the shared table."""
 import contextlib
 import dataclasses
 import json
@@ -19,7 +19,7 @@ from . import NAME, Key, Keys
 from .origin import Rows
 from .shapes import Shape, as_texts, quoted
 
-MOST_SINGLE_ATTEMPTS = 10  # rows tried one by one after a batch's ON DELETE actions were refused; the next visit picks others
+MOST_SINGLE_ATTEMPTS = 10  # if a batch's ON DELETE actions fail, this many randomly chosen rows are retried one by one
 COLUMNS = ("ARRAY(SELECT attname::text FROM unnest({1}) WITH ORDINALITY AS k (attnum, place) "
            "JOIN pg_attribute a ON attrelid = {0} AND a.attnum = k.attnum ORDER BY place)")
 REFERENCES = f"""
@@ -34,7 +34,7 @@ UNIQUE_INDEXES = """
 
 @dataclasses.dataclass(frozen=True)
 class Reference:
-    """A foreign key of one of the shard's own tables."""
+    """A foreign key from a table of the shard to a shared table."""
     table: str
     on_delete: str
     columns: list[str]
@@ -66,14 +66,15 @@ def savepoint(cursor: Any) -> Iterator[None]:
 
 
 def paired(in_app: Shape, in_shard: Shape) -> tuple[Shape, list[str]]:
-    """Returns the shard's table with the key of `app`, and the columns that both have. They differ in the middle of a migration."""
+    """`in_app` and `in_shard` describe the same table in the main database `app` and in a shard. They can differ during a migration.
+    Returns `in_shard` with the primary key of `in_app`, and the names of the columns that both have."""
     if missing := [name for name in in_app.key if name not in in_shard.types]:
         raise Problem(f"the copy has no column {missing[0]}: run the migration in every database")
     return dataclasses.replace(in_shard, key=in_app.key), [name for name in in_app.types if name in in_shard.types]
 
 
 def advance_counters(cursor: Any, in_app: Shape, in_shard: Shape) -> None:
-    """Advances the shard's sequences to those of `app`, so that a migration's insert cannot take the ID of an existing row."""
+    """Advances the shard's sequences to their values in the database `app`, so that a migration's INSERT in the shard gets an unused ID."""
     for column, (name, last) in in_shard.counters.items():
         if (wanted := in_app.counters.get(column, ("", None))[1]) is not None and (last is None or last < wanted):
             cursor.execute("SELECT setval(%s, %s)", (name, wanted))
@@ -84,20 +85,21 @@ def equal(columns: Sequence[str]) -> str:
 
 
 class Writer:
-    """Writes rows in the caller's transaction. In its statements, `t` is the shard's row and `s` that of `app`."""
+    """Writes rows in the caller's transaction. In its SQL, `t` is the row in the shard and `s` the source row from the database `app`."""
 
     def __init__(self, cursor: Any, in_shard: Shape, keys: Keys, rows: Rows) -> None:
         self._cursor, self._keys = cursor, keys
         self._shape, self._columns = paired(rows.shape, in_shard)
         self.left: set[Key] = set()  # the rows to try again
-        self.kept_for = ""  # a table that refers to one of them
+        self.kept_for = ""  # a table whose foreign key blocks a row in `left`
         places = [place for place, name in enumerate(rows.shape.types) if name in in_shard.types]
         self._new = self._shape.relation(self._columns, self._parameter("rows", [
             [row[place] for place in places] for row in json.loads(rows.text)]))
         self._is_wanted = self._shape.has_key_in(self._parameter("keys", list(keys)))
 
     def _parameter(self, name: str, value: list[Any]) -> str:
-        """Returns SQL for the value as JSON. The server logs a statement that fails, so no other statement contains the rows."""
+        """Stores the value as JSON in a PostgreSQL setting, and returns SQL that reads it. This keeps row data out of the text of later
+        statements, which the server logs if they fail."""
         self._cursor.execute(f"SELECT set_config('scalableapp.{name}', {sequences.literal(json.dumps(value, ensure_ascii=False))}, true) "
                              "IS NULL")
         return f"current_setting('scalableapp.{name}')"
@@ -120,18 +122,20 @@ class Writer:
                 self.left |= blocked
 
     def _vanishing(self, reference: Reference) -> str:
-        """Returns FROM and WHERE for the rows that lose the values to which the foreign key refers."""
+        """Returns FROM and WHERE clauses that select the rows whose referenced value this write removes, by deleting or updating the
+        row."""
         columns = reference.referred if set(reference.referred) <= set(self._columns) else self._shape.key
         return f"FROM {self._shape.rows} AS t WHERE {self._is_wanted} AND {self._is_gone(columns)}"
 
     def _honor(self, references: list[Reference]) -> None:
-        """Leaves the rows as they are whose change would break a foreign key. Their locks keep new references out.
-
-        Like a DELETE, a row has all its ON DELETE actions or none: a key without an action also protects what the others would delete."""
+        """Enforces the foreign keys to the shared table. It locks the rows whose referenced value this write would remove, and runs the ON
+        DELETE actions, such as CASCADE. Rows that are still referenced go into `left`, to be retried later. As in a real DELETE, no action
+        runs for a row that a NO ACTION or RESTRICT foreign key still references."""
         references = [one for one in references if sql.rows(self._cursor, f"SELECT {self._vanishing(one)} FOR UPDATE OF t")]
         acting = [one for one in references if one.action]
         self._keep_referred([one for one in references if not one.action])
-        # Actions run only for a DELETE. A row that a comparison misses in `app` may have been lost in a failover, and must not cascade.
+        # ON DELETE actions need a real DELETE in the main database `app`. A row that is merely missing there may have been lost in a
+        # failover.
         deleted = [key for key, is_deleted in self._keys.items() if is_deleted and key not in self.left]
         if acting and self._shape.key and deleted and not self._act(acting, deleted) and len(deleted) > 1:
             for key in random.sample(deleted, min(len(deleted), MOST_SINGLE_ATTEMPTS)):
@@ -160,8 +164,8 @@ class Writer:
                 self.kept_for = self.kept_for or one.table
 
     def _write(self, scope: str) -> None:
-        """Updates rows in place if it can. Rows that trade unique values have to be deleted and inserted, and the table's lock then
-        keeps a concurrent check of a foreign key from missing them."""
+        """Writes the rows in `scope`, in place if possible. If that fails, as when two rows swap a unique value, it deletes and reinserts
+        them. In that case it locks the table, so that a concurrent foreign key check cannot find the rows missing."""
         shape, columns = self._shape, self._columns
         insert = (f"INSERT INTO {shape.table.quoted} ({quoted(columns)}) OVERRIDING SYSTEM VALUE SELECT * FROM {self._new} AS t "
                   f"WHERE {scope} AND NOT EXISTS (SELECT FROM {shape.rows} AS s WHERE {equal(shape.key)})")
@@ -177,12 +181,14 @@ class Writer:
             self._cursor.execute(f"LOCK {shape.rows} IN EXCLUSIVE MODE; DELETE FROM {shape.rows} AS t WHERE {scope}; {insert}")
 
     def _collisions(self, scope: str) -> set[Key]:
-        """Returns the new rows that need a unique value of a row outside the scope, and those rows. They can only change together."""
+        """Finds each row in `scope` whose new value in a unique index is still held by a row outside `scope`. Returns the keys of both
+        rows, so that they can be retried together."""
         found: set[Key] = set()
         for expressions, condition in sql.rows(self._cursor, UNIQUE_INDEXES, self._shape.table.oid):
             names = [f"value_{place}" for place in range(len(expressions))]
             values = f"SELECT {as_texts(self._shape.key)} AS key, " + ", ".join(map(" AS ".join, zip(expressions, names)))
-            with contextlib.suppress(errors.UndefinedColumn), savepoint(self._cursor):  # a column that `app` lacks, or a generated one
+            # The query fails if the index uses a column that is not replicated, such as a generated one. Such an index is skipped.
+            with contextlib.suppress(errors.UndefinedColumn), savepoint(self._cursor):
                 found |= {tuple(key) for pair in sql.rows(
                     self._cursor, f"SELECT a.key, b.key FROM ({values} FROM {self._shape.rows} AS t WHERE NOT ({scope}) AND {condition}) "
                                   f"AS a JOIN ({values} FROM {self._new} AS t WHERE {scope} AND {condition}) AS b "

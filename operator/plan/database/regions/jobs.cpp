@@ -13,7 +13,7 @@
 namespace plan {
 namespace {
 
-// The time that Kubernetes gets to start the missed run of a new CronJob.
+// How long Kubernetes gets, after a CronJob is created, to start a run missed in a region switch.
 constexpr std::chrono::minutes kCatchUpTime{2};
 constexpr size_t kLongestStoppedJobName = 63;
 
@@ -60,7 +60,8 @@ const base::Json* unsuspendedCronJob(const Observed& observed) {
 }
 
 std::map<std::string, int64_t> jobStopTimes(const api::ScalableApp& app, const Observed& observed) {
-    // Begin with the times of the previous handover, whose remaining runs may not have started yet.
+    // Start from the times at which the previous primary region stopped each job. If this region
+    // has not scheduled a job since, the next primary region must continue from that same time.
     auto times = jobsStoppedAt(app);
     const auto tooLate =
         app.status.geo->drainingSince.value_or(observed.now) - kJobStartingDeadline;
@@ -79,8 +80,9 @@ std::map<std::string, int64_t> jobStopTimes(const api::ScalableApp& app, const O
 void followStoppedJobs(const api::ScalableApp& app, const Observed& observed,
                        const std::map<std::string, int64_t>& reported, TierState& out) {
     auto& stopped = out.summary.geo.edit().jobsStoppedAt;
-    // The times are taken over only once in a term. Otherwise a CronJob that is created again later
-    // would repeat a run.
+    // Copy the reported stop times only when the primary region changes, which raises `term`. They
+    // are cleared once the CronJobs have caught up. If they were copied again after that, a
+    // recreated CronJob would continue from an old time and repeat a run.
     if (out.summary.geo->term != app.status.geo->term) {
         stopped.clear();
         for (const auto& [job, seconds] : reported) {

@@ -1,6 +1,6 @@
-// Continues the schedule of `jobs` across a handover between regions. The primary region suspends
-// its CronJobs, and its members report to the other region up to when each has run. The CronJobs
-// there continue from that time.
+// Continues the scheduled jobs when another region becomes the primary. The old primary region
+// suspends its CronJobs, and its database pods report when each job was last scheduled. The new
+// primary region's CronJobs continue from those times.
 #pragma once
 
 #include <cstdint>
@@ -14,11 +14,12 @@ namespace plan {
 // Returns a CronJob that can still start a run, or null.
 const base::Json* unsuspendedCronJob(const Observed& observed);
 
-// Returns, by job name, the time in Unix seconds after which this region has started no run.
+// Returns, by job name, the Unix time from which the next primary region must continue the job's
+// schedule. This region has started no run that was due after that time.
 std::map<std::string, int64_t> jobStopTimes(const api::ScalableApp& app, const Observed& observed);
 
-// Keeps `status.geo.jobsStoppedAt` from the start of a term until the CronJobs have caught up.
-// `reported` has the stop times that the members report.
+// Records in `status.geo.jobsStoppedAt` when the previous primary region stopped each job, until
+// this region's CronJobs have caught up. `reported` has those times, from the database's pods.
 void followStoppedJobs(const api::ScalableApp& app, const Observed& observed,
                        const std::map<std::string, int64_t>& reported, TierState& out);
 

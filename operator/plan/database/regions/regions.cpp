@@ -83,8 +83,9 @@ std::optional<Cause> causeIn(const contract::RegionTag& tag, const api::GeoStatu
     return out;
 }
 
-// Starts or ends the drain before a handover. The drain starts only when the handover can go ahead,
-// because a refused handover would otherwise stop the jobs forever.
+// Starts or ends the drain, in which jobs and queues finish their work before another region
+// becomes the primary. The drain starts only if the handover to that region can go ahead. Otherwise
+// it would never end, and no job would run again.
 void followDrain(const ScalableApp& app, const api::Geo& geo, const Observed& observed,
                  TierState& out) {
     auto& status = out.summary.geo.edit();
@@ -167,9 +168,9 @@ TierState state(const ScalableApp& app, const Observed& observed) {
     followDrain(app, geo, observed, out);
     const bool inForce = geo.primary.term <= status.term.value_or(0);
     const bool copying = tag.reason == "Copying";
-    out.hasOwnTimeout = copying;  // a standby's copy is not bound by the progress deadline
-    // The tier is settled even if the other region is down, because the primary region serves
-    // without it.
+    out.hasOwnTimeout = copying;  // the progress deadline does not apply to the initial copy
+    // The tier can be `settled` (have no change in progress) while the other region is down,
+    // because the primary region serves without it.
     out.settled = inForce && !copying &&
                   (role == RegionState::Primary || role == RegionState::Following) &&
                   tag.reason != "TwoPrimaries";
@@ -191,8 +192,8 @@ TierState state(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
-// Infers from the children whether this region accepts writes: only the writing region has active
-// CronJobs and workers without `http`. Returns nothing if the spec has neither.
+// Infers from the application's objects whether this region accepts writes. Only such a region has
+// active CronJobs and non-HTTP workers. Returns nullopt if the spec asks for neither.
 std::optional<bool> childrenShowWritable(const ScalableApp& app, const Observed& observed) {
     for (const char* tier : {"workers", kJobsTier, kBackupTier}) {
         for (const auto* child : childrenOf(observed, tier)) {
@@ -209,8 +210,8 @@ std::optional<bool> childrenShowWritable(const ScalableApp& app, const Observed&
     return wouldHave ? std::optional(false) : std::nullopt;
 }
 
-// Recovers the region's role after a lost status, from the members' tags or the children. The
-// manifest decides only as a last resort, because it may be older than a failover.
+// Recovers the region's role after the status was lost, from the database pods' reports or the
+// application's objects. The spec is the last resort, because it may predate a failover.
 void recoverRegion(const ScalableApp& app, const Observed& observed, api::AppStatus& out) {
     if (!api::hasRegions(app.geo) || out.geo->term) {
         return;
@@ -220,7 +221,7 @@ void recoverRegion(const ScalableApp& app, const Observed& observed, api::AppSta
     if (!region.writable && hasLostStatus(app, observed)) {
         region.writable = childrenShowWritable(app, observed);
     }
-    // Only this region's own role is recovered. The view of both regions stays as it is stored.
+    // Only this region's own role is recovered. The following fields keep their stored values.
     region.primary = stored.primary;
     region.peerWrites = stored.peerWrites;
     region.behindBytes = stored.behindBytes;

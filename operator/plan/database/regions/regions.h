@@ -1,5 +1,5 @@
-// The tier of `geo.regions`. It has no objects. It publishes what the database's members report
-// about both regions, and other tiers act on that status (common/region.h).
+// The tier of `geo.regions`. It creates no objects. It writes into the status what the PostgreSQL
+// pods report about both regions, and other tiers act on that status (common/region.h).
 #pragma once
 
 #include "plan/tier.h"

@@ -11,8 +11,8 @@ namespace {
 
 constexpr size_t kLongestRegionName = 63;
 
-// Returns the leader's region tag. Without a leader, it returns any member's tag, which has the
-// reason.
+// Returns the state of replication between the regions, as the cluster's leader reports it. Without
+// a leader, it returns any member's report, which explains why no member leads.
 std::optional<contract::RegionTag> regionTag(const DatabaseCluster& cluster) {
     for (const auto& member : cluster.members) {
         if ((member.role == "leader" || !cluster.hasLeader()) && member.tags.region) {
@@ -51,7 +51,7 @@ void joinLag(const contract::RegionTag& tag, contract::RegionTag& out) {
     if (out.inSync) {
         out.lastCaughtUp = tag.lastCaughtUp;
     } else if (!tag.inSync) {
-        // The earlier time counts. The result is unknown if either time is unknown.
+        // Keep the earlier time. An unknown time compares lowest, so it makes the result unknown.
         out.lastCaughtUp = std::min(out.lastCaughtUp, tag.lastCaughtUp);
     }
     out.inSync = out.inSync && tag.inSync;
@@ -61,8 +61,8 @@ void joinLag(const contract::RegionTag& tag, contract::RegionTag& out) {
 }
 
 void joinCluster(int64_t number, const contract::RegionTag& tag, contract::RegionTag& out) {
-    // A cluster without data does not affect the region's role, so that adding a cluster does not
-    // stop the primary region's workers.
+    // A newly added cluster has no data yet, and must not affect the region's role. Otherwise the
+    // primary region would seem to be handing over, and would stop its workers.
     if (tag.term && !tag.noData) {
         joinRole(tag, out);
     }
@@ -76,7 +76,7 @@ void joinCluster(int64_t number, const contract::RegionTag& tag, contract::Regio
     }
 }
 
-// `out` is the status of the region or of one cluster.
+// Copies the reported replication lag into `out`, the status of the region or of one cluster.
 void updateRegionLag(const contract::RegionTag& tag, auto& out) {
     if (tag.behindBytes) {
         out.behindBytes = tag.behindBytes;
@@ -131,12 +131,13 @@ std::optional<contract::RegionTag> joinedRegionTag(const api::ScalableApp& app,
     auto out = *first;
     for (auto further = std::next(tags.begin()); further != tags.end(); ++further) {
         if (!further->second && api::peerOf(app.geo) == nullptr) {
-            continue;  // without another region, a silent cluster has nothing to catch up with
+            continue;  // without another region, a cluster that reports nothing cannot be lagging
         }
         const auto tag = further->second.value_or(silent);
         joinCluster(further->first, tag, out);
-        // A migration has arrived once every cluster has it. A cluster that is added later does not
-        // undo that.
+        // `release` names the release whose migration has reached this region. It is cleared unless
+        // every cluster reports it, or the status has already recorded it (before a cluster was
+        // added).
         if (out.release && out.release != tag.release && out.release != app.status.geo->migrated) {
             out.release = "";
         }
@@ -147,7 +148,7 @@ std::optional<contract::RegionTag> joinedRegionTag(const api::ScalableApp& app,
 api::GeoStatus regionSummaryOf(const api::ScalableApp& app, const RegionTags& tags) {
     const auto tag = joinedRegionTag(app, tags).value_or(contract::RegionTag{});
     auto out = *app.status.geo;
-    // The values are bounded here, because they are compared with the stored ones.
+    // Shorten and clamp values as the stored status does, so that unchanged ones compare equal.
     const auto text = [](std::string& field, const std::optional<std::string>& value) {
         field = value ? lineOf(*value, kLongestRegionName) : field;
     };
@@ -164,8 +165,9 @@ api::GeoStatus regionSummaryOf(const api::ScalableApp& app, const RegionTags& ta
     count(out.takeoverTerm, tag.takeover);
     out.writable = tag.writable ? tag.writable : out.writable;
     out.peerWrites = tag.peerWrites ? tag.peerWrites : out.peerWrites;
-    // The members' tag `flushed` restores this field after a lost status. If the tag is missing,
-    // there was no Redis to flush, and the term of the takeover counts.
+    // Each change of the primary region starts a new numbered "term", and the new primary region
+    // then removes stale Redis keys. The database pods report the last term in which that was done,
+    // so that it survives a loss of the status. Without Redis, the term of the takeover is used.
     out.flushedTerm = std::max(out.flushedTerm, tag.flushed.value_or(tag.takeover.value_or(0)));
     if (out.term.value_or(0) != app.status.geo->term) {
         out.clusters.clear();

@@ -1,5 +1,5 @@
-// Combines what the database's members report about their region. Each cluster replicates from its
-// counterpart in the other region, and the region has the state of its worst cluster.
+// Combines what the database pods report about their region. Each PostgreSQL cluster replicates to
+// or from its counterpart in the other region. The region has the state of its worst cluster.
 #pragma once
 
 #include <cstdint>
@@ -12,16 +12,15 @@
 
 namespace plan {
 
-// The region tag of each cluster, by number. A tag is empty if no member of the cluster reports
-// one.
+// Each cluster's region state, by cluster number. A value is nullopt if none of its pods reports.
 using RegionTags = std::map<int64_t, std::optional<contract::RegionTag>>;
 
-// Returns the time of a tag's Unix seconds, limited to a range that can be written as text.
+// Converts Unix seconds from a member to a time, limited to a range that can be formatted.
 base::WallTime reportedTime(int64_t seconds);
 
 RegionTags regionTags(const api::ScalableApp& app, const Observed& observed);
 
-// Returns one tag for all clusters together, or nothing while cluster 0 does not report.
+// Merges the reports of all clusters into one. Returns nothing while cluster 0 does not report.
 std::optional<contract::RegionTag> joinedRegionTag(const api::ScalableApp& app,
                                                    const RegionTags& tags);
 

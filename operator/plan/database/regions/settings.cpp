@@ -22,8 +22,8 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-// The longest time that a handover waits for jobs and queues. A queue under load may never be
-// empty.
+// How long a planned change of the primary region waits for Jobs to end and queues to empty. A
+// queue under load may never be empty.
 constexpr std::chrono::seconds kLongestDrain{60};
 constexpr std::chrono::seconds kDrainPollEvery{1};
 constexpr size_t kPurgeDigits = 16;
@@ -60,8 +60,9 @@ std::vector<PodRequest> queueDrainPolls(const ScalableApp& app, const Observed& 
     });
 }
 
-// Returns the address of a cluster's counterpart in the other region. A cluster that the spec has
-// dropped keeps its address from `before`, because it needs the link until its shards have left.
+// Returns the address of PostgreSQL cluster number `cluster` in the other region. A cluster that
+// was removed from the spec still replicates until its shards have moved away, so its address comes
+// from the previous settings, `before`.
 contract::Sibling linkOf(const ScalableApp& app, const api::Region& peer, int64_t cluster,
                          const contract::Regions& before) {
     contract::Sibling out;
@@ -80,8 +81,9 @@ contract::Sibling linkOf(const ScalableApp& app, const api::Region& peer, int64_
     return out;
 }
 
-// Adds the addresses of the other region and of the sibling clusters. A new cluster gets only
-// cluster 0, so that its pod template does not depend on the number of clusters.
+// Adds the addresses of the other region and of this region's other clusters. A new database's
+// first settings (`observed` is null) list only cluster 0. They are part of the pod template, so
+// listing more would restart the pods whenever a cluster is added.
 void addLinks(const SettingsInput& given, contract::Regions& out) {
     const auto& db = given.db;
     const auto* peer = api::peerOf(db.app.geo);
@@ -109,8 +111,8 @@ void addLinks(const SettingsInput& given, contract::Regions& out) {
     out.siblings = std::move(siblings);
 }
 
-// Returns only the region settings that a new database needs, because they are part of the pod
-// template.
+// Returns the region settings that a new database starts with. They are kept to a minimum, because
+// they are part of the pod template, where a change restarts the pods.
 contract::Regions firstRegionSettings(const ScalableApp& app) {
     const auto geo = app.geo.value_or(api::Geo{});
     return {.name = geo.region,
@@ -120,9 +122,8 @@ contract::Regions firstRegionSettings(const ScalableApp& app) {
             .discardTerm = geo.primary.discardTerm.value_or(0)};
 }
 
-// Requires a client certificate of this region's CA from the shard mover, which is a superuser.
-// Addresses cannot tell a member from an outside client, because a node replaces that client's
-// address with its own.
+// Requires a client certificate from this region's CA for the superuser that moves shards. A rule
+// by IP address would not keep out clients from outside Kubernetes, as they have a node's address.
 void admitMoverOnlyFromMembers(bool hasTls, Json& postgresql) {
     auto& rules = postgresql["pg_hba"];
     rules.insert(rules.begin(), "host all scalableapp-mover all reject");
@@ -133,9 +134,9 @@ void admitMoverOnlyFromMembers(bool hasTls, Json& postgresql) {
     }
 }
 
-// Requires TLS for the replication and rewind users, because the other region logs in as them from
-// outside the cluster. Loopback stays open, because members query their own server's position
-// without TLS.
+// Requires TLS for the replication and rewind users, which the other region uses from outside this
+// Kubernetes cluster. Replication over loopback needs no TLS, because Patroni queries its own
+// server's WAL position that way.
 Json withEncryptedReplication(const Json& rules) {
     Json out = Json::array();
     for (const auto& rule : rules) {
@@ -214,7 +215,8 @@ std::optional<base::WallTime> drainDeadline(const ScalableApp& app) {
 }
 
 std::string undrained(const ScalableApp& app, const Observed& observed) {
-    // This wait has no deadline, because an interrupted migration can leave half a schema.
+    // The wait for work such as a migration has no deadline, because an interrupted migration can
+    // leave half a schema.
     if (const auto busy = busyWith(clusterOf(app), observed, Work::Handover)) {
         return busy->what;
     }
@@ -250,8 +252,8 @@ std::vector<PodRequest> drainPolls(const ScalableApp& app, const Observed& obser
         return {};
     }
     auto out = queueDrainPolls(app, observed);
-    // The drain needs its own polls, because the workers tier polls only the lists that it scales
-    // by.
+    // A planned change of the primary region waits for the workers' Redis lists to empty. Poll them
+    // here, because the workers tier polls only the lists that it uses for autoscaling.
     for (const auto& worker : app.workers) {
         if (!worker.redisLists.empty()) {
             out.append_range(listPolls(app, observed,

@@ -1,5 +1,6 @@
-// The members' settings for `geo.regions`. The members decide which region accepts writes
-// (operator/patroni/regions), and the operator only decides when a handover may begin.
+// The database pods' settings for `geo.regions`. The pods decide which region accepts writes
+// (operator/patroni/regions). The operator only decides when a handover, the planned switch of the
+// primary region, may begin.
 #pragma once
 
 #include <chrono>
@@ -15,7 +16,7 @@ namespace plan {
 
 DatabaseFeature regionsFeature();
 
-// Returns the part of the region settings that all clusters share.
+// Returns the part of the region settings that is the same for all of the app's database clusters.
 contract::Regions regionSettings(const api::ScalableApp& app, const Observed& observed);
 
 // Returns when a handover stops waiting for jobs and queues, or nothing if none is being prepared.

@@ -13,7 +13,7 @@ using api::ScalableApp;
 
 std::string urlOf(const ScalableApp& app, const std::string& service, const std::string& database,
                   const std::string& owner) {
-    // The pooler and the database each have a password of their own.
+    // Logins through the pooler ("shard") and to PostgreSQL ("direct") have separate passwords.
     const std::string login = service == poolerName(app) ? "shard" : "direct";
     const std::string user = owner.empty() ? "$(" + variableOf(login, "USERNAME") + ")" : owner;
     return "postgresql://" + user + ":$(" + variableOf(owner.empty() ? login : owner, "PASSWORD") +

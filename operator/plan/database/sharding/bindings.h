@@ -19,9 +19,9 @@ namespace plan {
 std::string urlOf(const api::ScalableApp& app, const std::string& service,
                   const std::string& database, const std::string& owner);
 
-// Adds the URLs that bypass the pooler, which change when a shard moves. If `shard` is set,
-// DATABASE_URL points to that shard instead of `app`. `withEveryShard` adds DATABASE_SHARD_0_URL
-// and so on.
+// Adds variables with database URLs that bypass the pooler. Such a URL changes when its shard moves
+// to another cluster. If `shard` is set, DATABASE_URL points to that shard instead of the unsharded
+// database. `withEveryShard` adds DATABASE_SHARD_0_URL and so on.
 void addDirectUrls(const api::ScalableApp& app, std::optional<int64_t> shard, bool withEveryShard,
                    std::vector<api::EnvVar>& out);
 
@@ -29,11 +29,12 @@ void addDirectUrls(const api::ScalableApp& app, std::optional<int64_t> shard, bo
 // can route to all shards.
 bool shardsAreBound(const api::ScalableApp& app);
 
-// Whether one of `database.databases` is bound through the pooler, so that it can move.
+// Whether pods reach this entry of `database.databases` through the pooler. That lets the database
+// move to another cluster.
 bool isRouted(const api::ScalableApp& app, const std::string& database);
 
-// Implements Tier::recover. After a lost status, the pods keep their shard variables until the
-// mover has reported.
+// After the status was lost, reads from the running pods whether they have the shards' environment
+// variables. Otherwise the variables would be removed until the shard mover reports again.
 void recoverShardBindings(const api::ScalableApp& app, const Observed& observed,
                           api::AppStatus& out);
 

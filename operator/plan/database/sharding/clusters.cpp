@@ -36,8 +36,8 @@ Cluster plannedCluster(const ScalableApp& app, int64_t number, const Observed& o
 std::set<int64_t> furtherClusters(const ScalableApp& app, const Observed& observed) {
     const auto& before = *app.status.sharding;
     const auto& map = before.shards;
-    // A restore waits for the shard map, because only the restored cluster 0 knows which other
-    // clusters have a backup to restore.
+    // In a restore, the other clusters are not created until the restored cluster 0 has reported
+    // where the shards are (`map`). Only that map tells which clusters have a backup to restore.
     const bool waits = map.empty() && app.database->restore && !observed.assumeServing;
     std::set<int64_t> out;
     for (int64_t number = 1; number < api::kMostClusters; ++number) {

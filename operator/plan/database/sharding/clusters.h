@@ -1,5 +1,5 @@
-// The clusters of a sharded database. Clusters 1 and up, the further clusters, are planned by the
-// code of the database and backup tiers.
+// The PostgreSQL clusters of a sharded database. Cluster 0 is the one that the database and backup
+// tiers plan. Clusters 1 and up are called further clusters, and are planned with the same code.
 #pragma once
 
 #include <cstdint>
@@ -10,12 +10,11 @@
 
 namespace plan {
 
-// Like clusterOf(), but a further cluster keeps `restore` only if it had data at the restored
-// moment.
+// Like clusterOf(), but clears `restore` for a further cluster that had no data at the time being
+// restored. Such a cluster starts empty.
 Cluster plannedCluster(const api::ScalableApp& app, int64_t number, const Observed& observed);
 
-// Returns the numbers of the further clusters: those in the spec, and those that may still have
-// data.
+// Returns the numbers of the clusters other than 0 that are in the spec or may still have data.
 std::set<int64_t> furtherClusters(const api::ScalableApp& app, const Observed& observed);
 
 }  // namespace plan

@@ -17,11 +17,11 @@ struct Share {
     int64_t cluster = 0;
     int64_t pinned = 0;
     int64_t held = 0;  // the shards on the cluster now, including pinned ones
-    int64_t room = 0;  // the number of unpinned shards that it may still get
+    int64_t room = 0;  // how many more unpinned shards the cluster may get
 };
 
-// Divides `count` shards equally among the clusters, as far as pinned shards allow. The remainder
-// goes to clusters that already have that many shards.
+// Divides `count` unpinned shards among the clusters' `room`, so that their totals are as equal as
+// possible. In a tie, a cluster that already holds the extra shard gets it, which saves a move.
 void giveRoom(std::vector<Share>& shares, int64_t count) {
     for (; count > 0; --count) {
         auto rank = [](const Share& share) {

@@ -14,8 +14,8 @@ namespace plan {
 
 using api::Shard;
 
-// The shards in order of their numbers, followed by the declared databases. The map is empty until
-// the mover has reported.
+// The shards in order of their numbers, followed by the databases of `database.databases`. The map
+// is empty until the shard mover (patroni/shards/coordinator.py) has reported it.
 using ShardMap = std::vector<Shard>;
 
 std::string shardName(int64_t number);
@@ -23,14 +23,15 @@ bool isShard(const std::string& name);
 
 const Shard* findShard(const ShardMap& map, const std::string& name);
 
-// Returns the target cluster of each shard. The result stays the same while the shards move there.
+// Returns the database cluster that each shard belongs on. The result stays the same while the
+// shards are being moved to those clusters.
 std::vector<int64_t> placeShards(const api::Sharding& sharding, const ShardMap& map);
 
-// Returns the target clusters by name, for the shards and for the databases that have `cluster` or
-// are in the map.
+// Returns, by shard name, the cluster that the shard belongs on. An additional database
+// (`database.databases`) is included too if it sets `cluster` or is already in `map`.
 std::map<std::string, int64_t> targetsOf(const api::Database& database, const ShardMap& map);
 
-// Lists the first names, as in "shard_1, shard_4, billing and 3 more".
+// Lists the first few names, as in "shard_1, shard_4, billing and 3 more".
 std::string someNames(const std::vector<std::string>& names);
 
 }  // namespace plan

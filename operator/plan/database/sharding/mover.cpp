@@ -25,9 +25,11 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-// The mover's hold after a failed migration (FAILED_MIGRATION in operator/patroni/contract.py).
-// Under this hold the direct login is guarded again, and another attempt waits until the mover has
-// confirmed the migration's own hold.
+// The value of `hold`, the setting that names what blocks shard moves, after a migration has failed
+// (FAILED_MIGRATION in patroni/contract.py). While a migration may run, the application's users can
+// query tables that are otherwise locked as empty by design (shards/empty.py). This value makes the
+// shard mover lock them again. A retry sets `hold` to the migration's name, and starts once the
+// mover has unlocked them.
 constexpr const char* kFailedMigrationHold = "the failed migration";
 
 bool releaseHasFailedJob(const ScalableApp& app, const Observed& observed) {
@@ -38,7 +40,9 @@ bool releaseHasFailedJob(const ScalableApp& app, const Observed& observed) {
     });
 }
 
-// Whether a pod is still bound to one of `database.databases` without the pooler.
+// Whether a pod still bypasses the pooler to reach `database`, a name from the spec's
+// `database.databases`. Such a pod reads the database's URL from a Secret (`valueFrom`), whereas a
+// URL that points at the pooler is a plain value.
 bool hasDirectClients(const std::string& database, const Observed& observed) {
     const auto url = variableOf(database, "URL");
     return std::ranges::any_of(observed.children, [&](const Json& child) {
@@ -50,8 +54,8 @@ bool hasDirectClients(const std::string& database, const Observed& observed) {
     });
 }
 
-// Returns the target cluster of each shard and database. There are no targets while the map is
-// unknown, because the placement with the fewest moves depends on where the shards are.
+// Returns the cluster on which each shard and database should be. It is empty while the shard map
+// is unknown, because the placement with the fewest moves depends on where the shards are now.
 std::map<std::string, int64_t> targetsFor(const ScalableApp& app, const Observed& observed) {
     const auto& map = app.status.sharding->shards;
     std::map<std::string, int64_t> out;
@@ -111,8 +115,8 @@ DatabaseFeature shardingFeature() {
 }
 
 std::string whatElseHoldsMoves(const ScalableApp& app, const Observed& observed) {
-    // Shards must not move while the old version's data is kept, because that data has the
-    // placement from before the upgrade.
+    // Shards must not move while the data from before a major upgrade is kept for a rollback,
+    // because that data has the shards on their earlier clusters.
     if (clusterWithKeptData(app) && existingClusters(app, observed).size() > 1) {
         return "the confirmation of the major upgrade";
     }
@@ -129,8 +133,9 @@ bool splitGoesFirst(const ScalableApp& app, const Observed& observed) {
            (isSplitting(app) && releaseHasFailedJob(app, observed));
 }
 
-// A due migration blocks the moves before it starts, unless an upgrade is also due: the migration
-// waits for the upgrade, which waits for the moves.
+// Returns what shard moves must wait for. A pending migration blocks them even before it starts,
+// unless a major upgrade is due too. That would be a deadlock: the moves would wait for the
+// migration, the migration for the upgrade, and the upgrade for the moves.
 MoverHold moverHold(const ScalableApp& app, const Observed& observed) {
     const auto db = clusterOf(app);
     const int64_t major = db.status()->majorVersion;
@@ -154,8 +159,8 @@ contract::Sharding moverSettings(const ScalableApp& app, const Observed& observe
                            .target = targetsFor(app, observed),
                            .tables = tablesOf(*database.sharding),
                            .extensions = database.objects.extensions,
-                           // A drain pauses the mover, because a mere hold would let a running copy
-                           // go on for hours while the handover waits.
+                           // A switch to the other region (isDraining) must not wait hours for a
+                           // running shard move. `paused` stops it, whereas `hold` would not.
                            .paused = database.sharding->paused || isDraining(app) ||
                                      !whatElseHoldsMoves(app, observed).empty(),
                            .hold = moverHold(app, observed).what,
@@ -182,7 +187,7 @@ contract::Sharding moverSettings(const ScalableApp& app, const Observed& observe
         }
     }
     out.id = intentHash(contract::toJson(out));
-    // The pool sizes are not part of the ID, because they change with every move.
+    // The pool sizes are left out of the hash, so that `id` does not change with every shard move.
     if (const auto& map = app.status.sharding->shards; !map.empty()) {
         const auto pools = shardPools(database, map);
         out.pools = pools.byCluster;

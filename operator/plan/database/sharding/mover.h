@@ -1,6 +1,6 @@
-// The settings of the shard mover, which runs on the primary of cluster 0
-// (operator/patroni/shards/coordinator.py). The mover keeps working while the operator is down, and
-// reports in the tag `shards`.
+// The settings of the shard mover (operator/patroni/shards/coordinator.py). It runs on the primary
+// of database cluster 0, keeps working while the operator is down, and reports its progress in the
+// Patroni tag `shards`.
 #pragma once
 
 #include <cstdint>
@@ -13,7 +13,7 @@ namespace plan {
 
 DatabaseFeature shardingFeature();
 
-// The work during which no shard moves.
+// The work, such as a migration or an upgrade, that keeps new shard moves from starting.
 struct MoverHold {
     std::string what = {};     // empty if nothing blocks the moves
     bool isOperation = false;  // false for a migration
@@ -21,18 +21,19 @@ struct MoverHold {
 
 MoverHold moverHold(const api::ScalableApp& app, const Observed& observed);
 
-// Returns the mover's settings. Its tag repeats `id` once it acts on them, and `hold` once no shard
-// is moving.
+// Returns the shard mover's settings. The mover confirms them by reporting their `id` back. Their
+// `hold` names the work that blocks moves, and the mover confirms it only once no shard is moving.
 contract::Sharding moverSettings(const api::ScalableApp& app, const Observed& observed);
 
-// Whether a migration that is due waits for the split. Until the split ends, `app` has rows that
-// have moved and refuses to change them, which fails a backfill. The migration goes first if the
-// split is paused or needs a change of the schema.
+// Whether a pending migration waits for the split, which moves rows from the database `app` into
+// shards. During the split, `app` rejects changes to moved rows, so a migration that updates rows
+// would fail. The migration goes first if the split is paused or needs a change of the schema.
 bool splitGoesFirst(const api::ScalableApp& app, const Observed& observed);
 
-// Returns what blocks shard moves besides migrations and the work in busy.h, or "". Such a wait may
-// last for days, so it pauses the mover instead of holding it: under a hold, new tables would get
-// no key checks.
+// Returns what shard moves wait for besides migrations and the work in busy.h, or "". The only case
+// is a major upgrade that awaits confirmation, which may take days. moverSettings() then sets
+// `paused`, not `hold`, because `hold` also stops the mover from giving new tables the constraint
+// that rejects rows of other shards.
 std::string whatElseHoldsMoves(const api::ScalableApp& app, const Observed& observed);
 
 }  // namespace plan

@@ -14,8 +14,8 @@ namespace {
 
 using NamesByCluster = std::map<int64_t, int64_t>;
 
-// Counts the shards and databases on each cluster. During moves, a cluster needs room for the
-// larger of its present and its future count.
+// Counts the shards and additional databases on each PostgreSQL cluster. While they move between
+// clusters, each cluster gets the larger of its present and its future count.
 NamesByCluster namesByCluster(const api::Database& database, const ShardMap& map) {
     NamesByCluster present;
     for (const auto& one : map) {
@@ -33,10 +33,11 @@ NamesByCluster namesByCluster(const api::Database& database, const ShardMap& map
     return out;
 }
 
-// Divides a pooler's connections among the pools. A size of 0 means that a cluster has no room.
+// Divides a pooler's `connections` to each cluster among the pools, one per shard or database. The
+// pool size is 0 on a cluster that has more pools than connections.
 ShardPools dividedPools(int64_t connections, int64_t poolSize, const NamesByCluster& names) {
-    // The guaranteed share of the database `app`. Beyond it, `app` gets only what the shards leave,
-    // so that a large `poolSize` starves no shard.
+    // The connections reserved for the main database `app`. It gets more only if the shards do not
+    // need them all, so that a large `poolSize` starves no shard.
     const int64_t ofApp = std::min(poolSize, std::max(api::kTransactionPoolSize, connections / 3));
     ShardPools out{.app = poolSize};
     for (const auto& [cluster, count] : names) {

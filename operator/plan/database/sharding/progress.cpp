@@ -16,7 +16,7 @@ namespace {
 
 using api::ScalableApp;
 
-// In the mover's tag, this cluster number marks a shard that is still in the database `app`.
+// The cluster number that the shard mover reports for a shard still in the unsharded database.
 constexpr int64_t kInApp = -1;
 constexpr size_t kLongestItem = 63;
 constexpr size_t kLongestMessage = 400;
@@ -33,8 +33,9 @@ std::optional<int64_t> validCluster(std::optional<int64_t> number) {
     return number && *number >= 0 && *number < api::kMostClusters ? number : std::nullopt;
 }
 
-// Builds the shard map from the mover's tag. A declared database is listed only once the poolers
-// can route to it, because listing it changes its binding.
+// Returns the cluster of each shard and `database.databases` item, from the shard mover's report.
+// Clients of a listed item connect through the poolers, so a new item is listed only once the
+// poolers can route to it (`routed`).
 ShardMap mapIn(const ScalableApp& app, const contract::ShardsTag& tag,
                const contract::ShardLoadTag& load, bool routed) {
     ShardMap out;
@@ -71,7 +72,8 @@ void reportMoves(const ScalableApp& app, const contract::ShardsTag& tag, TierSta
     status.lastMove = app.status.sharding->lastMove;
     const auto moved = tag.last.value_or(contract::LastMove{});
     if (const auto to = validCluster(moved.cluster)) {
-        // The values are bounded here, because they are compared with the stored ones.
+        // Clamp the values to the limits of the status. Otherwise this move could differ from its
+        // own stored copy in `lastMove`, and the ShardMoved event would be sent again.
         const api::FinishedMove last{
             .name = lineOf(moved.name, kLongestItem),
             .to = *to,
@@ -187,8 +189,9 @@ ExtraCondition placed(const ScalableApp& app, const MoverReport& report,
             .message = "every shard is on its cluster"};
 }
 
-// Whether the mover has yet to check the shards' schema, which it does before it confirms settings
-// without a hold.
+// Whether the shard mover has yet to check the shards' schema against the rules of sharding. It has
+// not done so until it reports the current settings, and it does not check while `hold` is set, for
+// example during a schema migration.
 bool awaitsCheck(const MoverReport& report) {
     const auto& settings = report.settings;
     return !settings.tables.sharded.empty() && (!report.current || !settings.hold.empty()) &&

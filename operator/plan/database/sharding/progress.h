@@ -1,4 +1,5 @@
-// Turns the shard mover's report into the status of the shards and the condition ShardsPlaced.
+// Turns the report of the shard mover, the process that moves shards between database clusters,
+// into the status of the shards and the condition ShardsPlaced.
 #pragma once
 
 #include <string>
@@ -14,13 +15,13 @@ namespace plan {
 inline constexpr const char* kPlacedCondition = "ShardsPlaced";
 
 struct MoverReport {
-    contract::Sharding settings;  // the settings that the mover should have
-    bool reported = false;        // cluster 0 has a primary whose mover has started
+    contract::Sharding settings;  // the settings that the shard mover should have
+    bool reported = false;        // the shard mover runs on cluster 0's primary and has reported
     contract::ShardsTag tag = {};
-    ShardMap map;                   // from the last status if the mover has not reported
-    bool current = false;           // the mover acts on `settings`
-    std::string pausedFor = {};     // what pauses the mover other than the spec, if any
-    bool heldForOperation = false;  // the hold is for an operation, not for a migration
+    ShardMap map;                   // each shard's cluster; last known values if not `reported`
+    bool current = false;           // the mover has picked up `settings`
+    std::string pausedFor = {};     // why moves are paused (an unconfirmed upgrade), or ""
+    bool heldForOperation = false;  // moves wait for a database operation, not for a migration
     bool routed = false;            // every pooler can route to every shard and database
 };
 

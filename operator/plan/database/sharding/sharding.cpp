@@ -31,8 +31,8 @@ void addCluster(TierIntents part, TierIntents& out) {
     mergeIntents(std::move(part), out);
 }
 
-// Returns the Services with Patroni's records of each further cluster. As for cluster 0, they stay
-// as long as the cluster's PVCs do.
+// Returns the objects to keep after sharding is turned off: the Services in which Patroni stores
+// the state of clusters 1 and up. Each stays as long as its cluster has PVCs.
 std::vector<const Json*> shardingLingering(const ScalableApp& app, const Observed& observed) {
     std::vector<const Json*> out;
     if (childrenOf(observed, kShardingTier).empty()) {
@@ -58,8 +58,8 @@ TierIntents shardingIntents(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
-// Cluster 0 is polled too, for the mover's report. The database tier shares these polls by their
-// ids.
+// Cluster 0 is polled too, because its primary reports on shard moves. The database tier uses the
+// same poll IDs, so nothing is polled twice.
 std::vector<PodRequest> polls(const ScalableApp& app, const Observed& observed) {
     auto out = databasePolls(clusterOf(app), observed);
     for (const int64_t number : furtherClusters(app, observed)) {

@@ -1,4 +1,5 @@
-// The sharding tier: clusters 1 and up of a database, and the variables with the shards' addresses.
+// The sharding tier: the PostgreSQL clusters that sharding adds to the database tier's cluster 0,
+// and the environment variables with the shards' addresses.
 #pragma once
 
 #include "plan/tier.h"

@@ -36,8 +36,8 @@ std::vector<std::string> namesOn(const ShardMap& map, int64_t cluster) {
     return out;
 }
 
-// Merges a cluster's condition into the one condition for all further clusters, which names the
-// first cluster that fails.
+// Merges one cluster's condition `own` into the combined condition `type` of clusters 1 and up. The
+// combined condition is true only if all are. Otherwise it names the first cluster that fails.
 void join(const char* type, int64_t cluster, ExtraCondition own, TierState& out) {
     own.type = type;
     own.message =
@@ -104,7 +104,7 @@ void reportMembers(int64_t number, const TierState& state, TierState& out) {
 }
 
 // Whether a cluster is known to have no data. A cluster that has never had a primary counts as
-// empty, although it cannot confirm that to the mover.
+// empty, although the shard mover cannot connect to it to check.
 bool isEmpty(const Cluster& db, const TierState& state, const MoverReport& report,
              const Observed& observed) {
     const int64_t number = db.number;
@@ -169,8 +169,8 @@ void warnOfBackups(const ScalableApp& app, TierState& out) {
     }
 }
 
-// Makes a migration wait until the stored status shows that the mover holds still for it. The
-// migration gets its addresses from that status, which must be newer than the last move.
+// Delays a schema migration until the status in the API server confirms that shard moves are paused
+// for it. The migration takes the shards' addresses from that status, so they must be final.
 void holdMigration(const ScalableApp& app, const MoverReport& report, TierState& out) {
     const auto& hold = report.settings.hold;
     const bool held = !hold.empty() && report.routed && report.tag.held == hold;
@@ -192,7 +192,8 @@ TierState shardingState(const ScalableApp& app, const Observed& observed) {
     warnOfBackups(app, out);
     holdMigration(app, report, out);
     status.migrationWaits = splitGoesFirst(app, observed);
-    // The mover's count drops while a cluster is down, so only a rise counts as a change.
+    // `typeChanges` counts the shard moves that changed the OIDs of user-defined types. The
+    // reported count drops while a cluster is down, so only an increase is recorded.
     if (report.tag.typeChanges > before.typeChanges->count) {
         status.typeChanges = api::TypeChanges{report.tag.typeChanges, observed.now};
     } else if (before.typeChanges->count > 0) {
@@ -225,8 +226,8 @@ TierState shardingState(const ScalableApp& app, const Observed& observed) {
     if (!out.settled || !report.current || status.move) {
         sooner(out.pollEvery, 1s);
     }
-    // Reconcile again after a change, because the mover's settings and the bindings come from the
-    // stored status.
+    // Reconcile again after a status change, because the shard mover's settings and the shards'
+    // addresses for the application are built from the stored status.
     if (!base::sameJson(api::toJson(before), api::toJson(status))) {
         sooner(out.requeueAfter, 1s);
     }

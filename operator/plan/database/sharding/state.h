@@ -1,4 +1,4 @@
-// The state of a sharded database: its further clusters, and which shards can be reached.
+// The status of a sharded database: the reachable shards, and the health of clusters 1 and up.
 #pragma once
 
 #include "plan/tier.h"
@@ -6,7 +6,7 @@
 namespace plan {
 
 inline constexpr const char* kShardsCondition = "ShardsReady";
-// These conditions cover clusters 1 and up. Cluster 0 has those of the database and backup tiers.
+// These cover database clusters 1 and up. The database and backup tiers report on cluster 0.
 inline constexpr const char* kShardsReplicated = "ShardsReplicated";
 inline constexpr const char* kShardsBackedUp = "ShardsBackedUp";
 

@@ -1,5 +1,6 @@
-// A shard that moves gets new OIDs for its enum and extension types. Clients cache the OIDs, and
-// the pooler hides the move from them, so the operator restarts the application's Deployments.
+// Restarts the application's Deployments after a shard move has changed the OIDs of enum and
+// extension types. Clients cache these OIDs, and the pooler keeps their connections open during the
+// move, so they would go on using the old ones.
 #pragma once
 
 #include <vector>
@@ -9,8 +10,8 @@
 
 namespace plan {
 
-// Returns the patches that restart the Deployments. Unlike intents, patches also reach Deployments
-// that wait for a migration.
+// Returns the patches that restart the web and worker Deployments. A change of the planned pod
+// template would not do, because the operator holds it back while a migration is pending.
 std::vector<Patch> rolloutsForTypeChanges(const api::ScalableApp& app, const Observed& observed);
 
 }  // namespace plan

@@ -11,7 +11,7 @@
 namespace plan {
 namespace {
 
-// The index of the first extra sticky counter. HAProxy has three, and allows more only from 2.8 on.
+// The index of the first extra stick counter (`track-sc3`). Before 2.8, HAProxy has only 0 to 2.
 constexpr int kExtraStickyCounter = 3;
 
 ProxyLimits admissionLimits(const HaproxyModel& model) {
@@ -32,8 +32,9 @@ std::vector<int> freeStickyCounters(const HaproxyModel& model) {
     return out;
 }
 
-// Returns the sticky counter for the request limit. Rate limits get the first free counter, because
-// the user has configured them.
+// Returns the stick counter (`track-sc`) for the limit on concurrent requests. It is the first free
+// one, unless the user has set rate limits. Those take priority, because the second free counter
+// may exist only from HAProxy 2.8 on.
 int admissionCounter(const HaproxyModel& model) {
     return freeStickyCounters(model).at(model.resilience.rateLimits.empty() ? 0 : 1);
 }
@@ -42,8 +43,9 @@ std::string withExtraStickyCounter(const std::string& lines) {
     return ".if version_atleast(2.8)\n" + lines + ".endif\n";
 }
 
-// Returns the file descriptors that clients cannot use. HAProxy reserves one for the health check
-// of each server slot and of each spare server for new pods.
+// Returns how many file descriptors are not available for clients. HAProxy reserves one for each
+// server's health check. A slot (room for one pod) has two servers: a regular one, and a temporary
+// one for a pod that DNS does not list yet.
 int64_t reservedBalancerFiles(const HaproxyModel& model) {
     constexpr int64_t kForAdminAndProcess = 200;
     int64_t slots = model.canary ? model.canary->pool.slots : 0;
@@ -59,8 +61,8 @@ std::string admissionGlobals(const HaproxyModel& model) {
     const int64_t connections = admissionLimits(model).connections;
     const int64_t perClient = waitsToRetry(model.resilience) ? 4 : 2;
     const int64_t reserved = reservedBalancerFiles(model);
-    // A canary adds one descriptor per client, because up to half of the clients pass the internal
-    // hop for static files.
+    // With a canary, HAProxy proxies a request for a static file to itself, to try both releases.
+    // That takes two more file descriptors. At most half of the clients do so at once, hence the 1.
     const int64_t files = connections * (perClient + (model.canary ? 1 : 0)) + reserved;
     return filled(withoutComments(kLoadbalancerHaproxyAdmissionGlobalCfg),
                   {{"files", std::to_string(files)},
@@ -75,7 +77,8 @@ std::string admissionGlobals(const HaproxyModel& model) {
 
 std::string admissionRules(const HaproxyModel& model) {
     const int counter = admissionCounter(model);
-    // A refusal is not the static response, whose status may be 200 although an upload was dropped.
+    // A refused request gets an empty 503, not the user's fallback response. The fallback may have
+    // the status 200, which would hide that an upload was dropped.
     const auto rules = filled(withoutComments(kLoadbalancerHaproxyAdmissionCfg),
                               {{"counter", std::to_string(counter)},
                                {"requests", std::to_string(admissionLimits(model).requests)},

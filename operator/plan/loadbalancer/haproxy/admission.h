@@ -1,8 +1,8 @@
-// Keeps a load balancer within its limits (common/proxy_limits.h), and reports their use.
+// Builds the HAProxy rules that limit clients (common/proxy_limits.h) and report the current usage.
 //
-// Connections beyond the limit wait in the kernel's backlog, so the admin port and the health
-// checks always have file descriptors left. Requests beyond the limit get 503 on a connection that
-// stays open.
+// Connections beyond the connection limit wait in the kernel's backlog, so the admin port and the
+// health checks always have file descriptors left. Requests beyond the request limit get a 503, and
+// their connection stays open.
 #pragma once
 
 #include <optional>
@@ -17,11 +17,11 @@ std::string admissionRules(const HaproxyModel& model);  // rules of the public f
 std::string admissionTable();
 std::string usageReportRules(const HaproxyModel& model);  // rules of the admin frontend
 
-// Returns an ACL that is true after admissionRules() for a request that is no WebSocket or event
-// stream. Returns nothing if the ACL would not work in every version of HAProxy.
+// Returns an ACL, for use after admissionRules(), that matches requests other than WebSockets and
+// event streams. Returns nullopt if it would need a stick counter that only HAProxy 2.8+ has.
 std::optional<std::string> admittedAsNoStream(const HaproxyModel& model);
 
-// Returns the sticky counter that the rate limits may use.
+// Returns the index of the HAProxy stick counter (`track-sc`) that the rate limits may use.
 int rateLimitCounter(const HaproxyModel& model);
 
 }  // namespace plan

@@ -16,7 +16,7 @@ std::string bucketRequestRules(const HaproxyBucket& bucket) {
 }
 
 std::string bucketBackend(const HaproxyBucket& bucket, int64_t balancers) {
-    // The last quarter of the server's capacity is left for the application's own calls.
+    // The balancers share 3/4 of the bucket's capacity. The rest is for the application's calls.
     const int64_t connections = kBucketMostRequests * 3 / 4 / balancers;
     // The limit on downloads for all balancers together. A paused download holds about 1 MiB of
     // socket buffers, and the bucket's pod has 1 GiB by default.

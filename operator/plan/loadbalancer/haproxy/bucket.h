@@ -1,7 +1,7 @@
 // The HAProxy rules that serve the application's own bucket under `bucket.path`.
 //
-// Path, query and Host are signed, so they pass unchanged. The requests bypass the circuit breaker,
-// the canary, the retries and the bulkhead.
+// An S3 signature covers the path, the query and the Host header, so the rules leave them
+// unchanged. Bucket requests bypass the circuit breaker, canary, retries and bulkhead.
 #pragma once
 
 #include <cstdint>
@@ -14,8 +14,8 @@ namespace plan {
 // Returns rules for the public frontend. Place them before the rules that concern web pods.
 std::string bucketRequestRules(const HaproxyBucket& bucket);
 
-// The rule that refunds a bucket request's retry tokens, because the retry budget is only for the
-// web tier. Place it after the budget's rules.
+// The rule that gives back what a bucket request's retries took from the retry budget (retry.h),
+// which is meant only for the web tier. Place it after the budget's rules.
 inline constexpr const char* kBucketBudgetRule =
     "    http-after-response set-var(proc.tokens) var(proc.tokens),add(txn.spent) if "
     "{ var(txn.bucket) -m found } { var(txn.spent) -m found }\n";

@@ -17,8 +17,8 @@ constexpr const char* kPubliclyCacheable =
     "{ res.hdr(cache-control) -m reg -i '^(public|(max-age|s-maxage)=0*[1-9])' } "
     "!{ res.hdr(cache-control) -i private no-store no-cache }";
 
-// Each count exists for both releases ("sides"), once for the whole test and once for the current
-// draw.
+// Each count exists for the new and the old release, and in two scopes. "test" is the whole canary
+// test. "draw" is the time since the visitors were last assigned at random to the releases.
 constexpr std::array kCanaryScopes{"test", "draw"};
 constexpr std::array kCanarySides{"new", "old"};
 constexpr std::array kCanaryCounts{"visitors", "failed", "slow", "rejected", "waiting"};
@@ -40,7 +40,7 @@ std::string forEachCanaryCounter(std::string_view line) {
     return out;
 }
 
-// Returns the rules that apply `change` to a count of the release that the visitor gets.
+// Returns rules that apply `change`, such as "add(1)", to the counter of the visitor's release.
 std::string canaryCountRules(const char* phase, const std::string& scope, const char* count,
                              const char* change, const std::string& condition) {
     std::string out;
@@ -100,8 +100,9 @@ std::string canaryShareRules() {
 }  // namespace
 
 std::string canaryVariables(const api::Resilience& resilience) {
-    // `grace` lets a request for a static file finish its second attempt while HAProxy stops.
-    // retryVariables() already sets it if retries have a backoff.
+    // A static file that one release lacks is requested from the other release. `grace` gives that
+    // request time to finish while HAProxy stops. If retries have a backoff, retryVariables()
+    // already sets `grace`.
     const std::string grace = waitsToRetry(resilience) ? "" : "    grace 2s\n";
     return grace + "    set-var proc.test int(0)\n    set-var proc.draw int(0)\n" +
            forEachCanaryCounter("    set-var {{counter}} int(0)\n");
@@ -119,11 +120,11 @@ std::string canaryVisitorRules(const api::Resilience& resilience, const std::str
                 {"cacheable", kPubliclyCacheable},
                 {"arrivals", canaryArrivalRules()},
                 {"outcomes", canaryOutcomeRules()},
-                // This value comes last, so that nothing in the user's path is taken for a
+                // The user's path is substituted last, so that no part of it is taken for a
                 // placeholder.
                 {"healthPath", path.empty() ? "" : "    acl automated path " + asArgument(path)}}) +
-           // A request for a static file skips the later rules, which would disable its second
-           // attempt when the retry budget is spent.
+           // `allow` makes a request for a static file skip the retry budget's rules that follow.
+           // After a 404, HAProxy can then always retry the request at the other release's pods.
            "    http-request allow if { var(txn.file) -m found }\n" +
            (waitsToRetry(resilience) ? forRetryHop : "");
 }
@@ -134,15 +135,16 @@ std::string canaryBudgetRules() {
 }
 
 std::string canaryFileRoute(const api::Resilience& resilience) {
-    // `option forwardfor` belongs in the public frontend, or each internal hop would add the
-    // address again. hopRules() already has the line if retries have a backoff.
+    // The route sends static files through a second, inner frontend. In `defaults`, `option
+    // forwardfor` would add the client's address twice, so it is set here, in the public frontend.
+    // With a retry backoff, hopRules() already sets it there.
     const std::string address = waitsToRetry(resilience) ? "" : "    option forwardfor\n";
     return address + "    use_backend release.files if { var(txn.file) -m found }\n";
 }
 
 std::string canaryFileHop(int64_t requestSeconds, const std::string& routes) {
-    // The hop's timeout exceeds those of the queue and the pod together, so that it never expires
-    // first.
+    // Static files pass through a second, inner frontend. A request may spend `requestSeconds` in
+    // the queue and again at the pod, so the timeout for the inner frontend exceeds twice that.
     return filled(withoutComments(kLoadbalancerHaproxyCanaryFilesCfg),
                   {{"streamPause", std::string(kLoadbalancerHaproxyStreamPauseCfg)},
                    {"patience", std::to_string(2 * requestSeconds + 10)}}) +
@@ -159,8 +161,8 @@ std::string canaryRoute() {
     return "    use_backend canary if { var(txn.new) -m found } { nbsrv(canary) gt 0 }\n";
 }
 
-// Returns the rules that make the canary's responses private. No cache may give the new release to
-// other visitors, or keep it after a withdrawal.
+// Returns the rules that make the canary's responses private. No cache may serve them to visitors
+// of the old release, or keep them after the canary is withdrawn.
 std::string canaryResponseRules() {
     return std::string("    http-response set-header x-scalableapp-canary cacheable if ") +
            kPubliclyCacheable +

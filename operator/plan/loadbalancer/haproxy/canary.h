@@ -1,6 +1,6 @@
-// The HAProxy rules that send a share of the visitors to the canary, and count the outcomes of both
-// releases. The configuration is the same with and without a running test. The share arrives as a
-// file (canary_share.h), so no balancer restarts for a release.
+// The HAProxy rules that send a share of the visitors to the canary, and count the outcomes of the
+// old and the new release. The configuration is the same with and without a canary. HAProxy reads
+// the share from a file (canary_share.h), so no balancer restarts for a release.
 #pragma once
 
 #include <cstdint>
@@ -17,25 +17,30 @@ inline constexpr const char* kCanaryScriptFile = "/etc/scalableapp/canary.lua";
 inline constexpr const char* kStaticFileEndings =
     ".js .mjs .css .map .wasm .woff .woff2 .ttf .otf .png .jpg .jpeg .gif .svg .webp .avif .ico";
 
-// Returns lines for the section `global`.
+// Returns the lines for the section `global` that initialize the canary's counters.
 std::string canaryVariables(const api::Resilience& resilience);
 
-// Returns rules for the public frontend, between those of the circuit breaker and the retry budget.
+// Returns the public frontend's rules that assign visitors to a release and count their outcomes.
+// Place them between the rules of the circuit breaker and those of the retry budget.
 std::string canaryVisitorRules(const api::Resilience& resilience, const std::string& healthPath);
-// Returns the rule that refunds a static file's retry tokens. Place it after the budget's rules.
+// Returns the rule that exempts static files from the retry budget. It must follow the budget
+// rules.
 std::string canaryBudgetRules();
-// These return the public frontend's first route, for static files, and the internal hop that it
-// leads to. `routes` has the rules that choose among the backends with pods.
+// If one release answers 404 for a static file, HAProxy asks the other. It can retry only within
+// one backend, so such requests go to a backend that leads back into HAProxy. canaryFileRoute()
+// returns the route to that backend, which must precede all other routes. canaryFileHop() returns
+// the backend and its inner frontend, which picks the pods with the rules in `routes`.
 std::string canaryFileRoute(const api::Resilience& resilience);
 std::string canaryFileHop(int64_t requestSeconds, const std::string& routes);
-// Returns rules for the retry hop's frontend, which cannot see the public frontend's variables.
+// Returns the rules with which the inner frontend for retries (retry.h) recognizes a request for
+// the canary. They read a header, because that frontend cannot see the public frontend's variables.
 std::string canaryAttemptRules();
 // Returns the route to the canary. Place it before the other routes to backends with pods.
 std::string canaryRoute();
 
-// Returns rules for the canary's backend.
+// Returns the rules for the canary's backend that keep its responses out of shared caches.
 std::string canaryResponseRules();
-// Returns the admin frontend's rules for GET /release.
+// Returns the admin frontend's rules for GET /release, which reports the canary's share and counts.
 std::string canaryReportRules();
 
 std::string canaryScript();

@@ -16,16 +16,16 @@
 namespace plan {
 namespace {
 
-// Returns the rules that take the client's address from X-Forwarded-For. Entries before those of
-// the trusted proxies are ignored, because the client can forge them.
+// Returns the rules that take the client's address from X-Forwarded-For. Only the last `proxies`
+// entries, which the trusted proxies added, count. The client can forge the earlier ones.
 std::string trustedAddressRules(int64_t proxies) {
     if (proxies == 0) {
         return "";
     }
     const auto count = std::to_string(proxies);
     const auto rule = "    http-request set-src req.hdr_ip(x-forwarded-for,-" + count + ")\n";
-    // The first entry is used if the list is too short, because an Ingress controller may replace
-    // the list with a single address.
+    // If the header has fewer addresses than there are trusted proxies, use the first one, because
+    // an Ingress controller may replace the list with a single address.
     const auto first =
         "    http-request set-src req.hdr_ip(x-forwarded-for,1) if "
         "{ req.hdr_cnt(x-forwarded-for) lt " +
@@ -33,15 +33,16 @@ std::string trustedAddressRules(int64_t proxies) {
     return proxies == 1 ? rule : rule + first;
 }
 
-// Returns the rules that take the client's address from an edge's header. Requests without the
-// edges' key come from the proxy in front while the edges do not serve.
+// Returns the rules that take the client's address from X-Real-IP if the request has the CDN edges'
+// secret key. Other requests came directly from a client, as they do while no edge serves.
 std::string edgeAddressRules() {
     return std::string("    http-request set-src req.hdr(x-real-ip) if ") +
            "{ req.hdr(x-edge-key) -m str \"${" + kEdgeKeyVariable + "}\" }\n" +
            "    http-request del-header x-edge-key\n";
 }
 
-// Returns the rules that set `txn.scheme`. A trusted proxy replaces or appends to the header.
+// Returns the rules that set `txn.scheme` to the client's scheme. They read X-Forwarded-Proto,
+// which a trusted proxy may have either replaced or appended to.
 std::string trustedSchemeRules(int64_t proxies, bool tlsEndsInFront) {
     const std::string set = "    http-request set-var(txn.scheme) ";
     if (proxies == 0) {
@@ -88,8 +89,8 @@ std::string clientAddressRules(const HaproxyModel& model) {
     const auto address = trustedAddressRules(model.trustedProxies.value_or(0)) +
                          (model.behindEdges ? edgeAddressRules() : "");
     if (!model.trustedProxies) {
-        // The forwarding headers are kept. Replacing them would make all visitors behind the user's
-        // own Ingress look like one client.
+        // The number of proxies in front is unknown, so the X-Forwarded headers are kept. Replacing
+        // them would make all visitors behind the user's own Ingress look like one client.
         return address + withoutComments(kLoadbalancerHaproxyClientCfg);
     }
     return address + trustedSchemeRules(*model.trustedProxies, model.tlsEndsInFront) +

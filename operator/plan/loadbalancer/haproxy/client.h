@@ -1,5 +1,5 @@
-// The HAProxy rules for the client's address, which every later rule reads as `src`, for the
-// headers that describe the client to the application, and for the rate limits of each client.
+// The HAProxy rules about the client. They find the client's address, which later rules read as
+// `src`, set headers such as X-Forwarded-For, and limit each client's request rate.
 #pragma once
 
 #include <string>

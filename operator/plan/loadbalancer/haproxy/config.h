@@ -32,13 +32,14 @@ namespace plan {
 inline constexpr int64_t kBalancerPort = 8080;
 inline constexpr int64_t kBalancerAdminPort = 8404;
 inline constexpr const char* kBalancerConfigFile = "/etc/scalableapp/haproxy.cfg";
-// The value of an unused nameserver. The configuration reads three, from the environment variables
-// NAMESERVER_1 to NAMESERVER_3.
+// The configuration reads three nameservers from the environment variables NAMESERVER_1 to
+// NAMESERVER_3. An unused variable has this value.
 inline constexpr const char* kNoNameserver = "none";
 
 // A group of pods behind one headless Service.
 struct HaproxyPool {
-    // the prefix of the servers' names, and the backend's name if zones have weights
+    // The prefix of the pool's server names in HAProxy. With weighted zones, also its backend's
+    // name.
     std::string name;
     std::string service;  // the headless Service, such as "shop-web-z1.ns"
     int64_t weight = 1;   // the weight of the pool's zone
@@ -53,7 +54,7 @@ struct HaproxyCanary {
     int64_t healthPort = 0;
 };
 
-// The application's own bucket.
+// The object storage bucket that the operator runs for the application.
 struct HaproxyBucket {
     std::string path;     // the URL prefix, such as "/uploads"
     std::string address;  // for example "shop-bucket.ns.svc.cluster.local:7070"
@@ -85,7 +86,7 @@ struct HaproxyModel {
     int64_t balancers = 2;
     api::Resilience resilience = {};
     int64_t idleSeconds = kIdleSeconds;  // the idle timeout of client connections
-    bool behindEdges = false;  // if true, a request with the edges' key has the visitor's address
+    bool behindEdges = false;  // whether nginx edges in front pass on the visitor's address
     std::optional<Forwarding> forwarding = {};
     bool requestLogs = false;
     // the balancer's own health path on the serving port; may be empty
@@ -95,7 +96,8 @@ struct HaproxyModel {
     bool reportsLoad = false;
     std::optional<HaproxyBucket> bucket = {};
     bool outlierDetection = false;
-    // whether the operator runs the database, and so sees full connection slots
+    // Whether the operator runs the database. If so, outlier detection tests a failing web pod for
+    // longer, so that the operator can notice if the database has just run out of connections.
     bool hasDatabase = false;
     bool hasExternalDatabase = false;
     std::vector<HaproxyRoute> routes = {};
@@ -104,8 +106,8 @@ struct HaproxyModel {
     std::string clusterDomain = api::kDefaultClusterDomain;
     std::optional<int64_t> trustedProxies = {};  // the number of proxies in front; unset if unknown
     int64_t slowMilliseconds = api::Monitoring().slowMilliseconds;
-    // If set, visitors get the maintenance page while `web.rollout: Recreate` interrupts the
-    // application.
+    // The Retry-After of the maintenance page that visitors get while `web.rollout: Recreate` has
+    // stopped the web pods. If unset, there is no such page.
     std::optional<int64_t> interruptionRetryAfter = {};
     bool tlsEndsInFront = false;
 };

@@ -9,7 +9,8 @@
 namespace plan {
 namespace {
 
-// The most requests in flight with which a client counts as light. A browser opens six connections.
+// Clients with at most this many open requests are "light", and are served first. The limit leaves
+// room for a browser's six connections.
 constexpr int64_t kLightRank = 8;
 
 }  // namespace
@@ -27,8 +28,8 @@ std::string fairEdgeRules() {
 
 std::string fairRankRules(const HaproxyModel& model) {
     std::string out;
-    // The health path ranks like a request with credentials, because an outer load balancer would
-    // take a 429 for a failed check.
+    // Requests that match the ACL `known`, such as those with credentials, are the last to get a
+    // 429. Add the health path, because a load balancer in front would treat a 429 as a failure.
     if (const auto path = distinctHealthPath(model.healthPath); !path.empty()) {
         out += "    acl known path " + asArgument(path) + "\n";
     }

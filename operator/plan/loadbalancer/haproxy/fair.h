@@ -1,9 +1,10 @@
-// The HAProxy rules of `bulkhead.order: Fair`: when the pods are full, light clients go first.
+// The HAProxy rules of `bulkhead.order: Fair`: when the pods are full, clients with few open
+// requests are served first.
 //
-// The public frontend ranks each request by its client's requests in flight, plus 8 if the request
-// has no credentials. The backends serve low ranks first and reject high ranks with 429, those
-// without credentials even before the queue is full. A 429 is no error for the circuit breaker, a
-// canary or `HighErrorRate`.
+// A request's rank is its client's number of open requests, plus 8 if it has no credentials. The
+// backends serve low ranks first. A rank above 8 is rejected with 429 once the queue is full, or
+// already when it is 50 to 75 % full if the request has no credentials. The circuit breaker, a
+// canary and the condition `HighErrorRate` do not count a 429 as an error.
 #pragma once
 
 #include <cstdint>
@@ -15,11 +16,12 @@ namespace plan {
 
 bool ordersFairly(const api::Resilience& resilience);
 
-// Returns rules for a public frontend behind edges. Place them before the edges' key is removed.
+// Returns the rules that accept an edge's priority header. They check the header X-Edge-Key, so
+// they must come before the rule that removes it.
 std::string fairEdgeRules();
-// Returns rules for the public frontend, before those of the circuit breaker and the canary.
+// Returns the frontend rules that rank requests. Place them before the breaker and canary rules.
 std::string fairRankRules(const HaproxyModel& model);
-// Returns rules for a backend with pods, whose queue holds up to `pending` requests.
+// Returns the backend rules that order or reject requests by rank. `pending` is the queue's size.
 std::string fairQueueRules(const std::string& backend, int64_t pending);
 // Returns a separate section with the stick table of each client's requests in flight.
 std::string fairClientTable();

@@ -1,4 +1,4 @@
-// The load balancer's part of `spec.maintenance`: it responds to every visitor itself.
+// Makes the load balancers answer visitors with the maintenance page (`spec.maintenance`).
 #pragma once
 
 #include <string>
@@ -13,12 +13,12 @@ inline constexpr const char* kMaintenancePageFile = "maintenance.html";
 
 std::string maintenancePage(const api::Maintenance& maintenance);
 
-// Returns the public frontend's rules that send the page, during maintenance or an interruption by
-// `web.rollout: Recreate`.
+// Returns the public frontend's rules that send the page. They apply during maintenance, and during
+// an "interruption", which is the downtime of `web.rollout: Recreate`.
 std::string maintenanceRules(const HaproxyModel& model);
 
-// These four return an empty string without `Recreate`. The readiness rule lets a balancer become
-// ready during an interruption.
+// These four return HAProxy configuration for an interruption, or "" unless `web.rollout` is
+// `Recreate`. The readiness rule lets a load balancer become ready while there is no web pod.
 std::string interruptionReadinessRule(const HaproxyModel& model, const std::string& path);
 std::string interruptionUsageField(const HaproxyModel& model);
 std::string interruptionBackend(const HaproxyModel& model);

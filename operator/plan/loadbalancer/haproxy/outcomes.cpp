@@ -13,8 +13,9 @@ namespace plan {
 namespace {
 
 constexpr std::chrono::milliseconds kLongWait = std::chrono::seconds(10);
-// By how many requests the clients that leave late must outnumber the answered ones to count as
-// failed. The margin rules out chance.
+// A client that gives up after kLongWait counts as a failed request. While other requests are still
+// answered, that applies only once such clients outnumber the answers by more than kLeadOfLeavers.
+// A few clients that leave by chance thus do not count.
 constexpr int kLeadOfLeavers = 5;
 
 constexpr const char* kBucketOutcomeRules =

@@ -10,14 +10,14 @@ namespace plan {
 
 std::string outcomeGlobals();
 
-// Returns the rules that mark probes. Place them before any rule that responds.
+// Returns the rules that recognize health checks. Place them before any rule that responds.
 std::string probeRules(const HaproxyModel& model);
 
 // Returns the counting rules. Place them after slowResponseRules(), and before any rule that
 // changes the status.
 std::string outcomeRules(const HaproxyModel& model);
 
-// Returns the Lua code of the home page check, which is appended to pods.lua.
+// Returns the Lua code with which a balancer checks the home page. It is appended to pods.lua.
 std::string homeCheckScript();
 
 }  // namespace plan

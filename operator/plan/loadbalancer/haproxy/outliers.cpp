@@ -5,9 +5,10 @@
 namespace plan {
 namespace {
 
-// Returns whether suspect pods are tested and taken out, and not only reported. With SourceIPHash,
-// a trial would move clients off their pod. With an external database, full connection slots are
-// not reported, so a pod without a connection would look like a bad pod.
+// Whether HAProxy runs trials: it sends sample requests to a slow or failing web pod, and removes
+// the pod if they confirm the problem. Without trials, it only reports the pod. SourceIPHash rules
+// trials out, as they would move clients off their pod. So does an external database: the operator
+// cannot see it run out of connections, which would make a healthy pod fail its trial.
 bool runsOutlierTrials(const HaproxyModel& model) {
     return model.outlierDetection && model.algorithm != api::Algorithm::SourceIPHash &&
            !model.hasExternalDatabase;
@@ -21,9 +22,9 @@ std::string luaRulesIf(bool wanted, const std::string& rules) {
 
 std::string outlierMode(const HaproxyModel& model) {
     if (runsOutlierTrials(model)) {
-        // With a database, a trial lasts longer, because full connection slots can also fail a
-        // single pod. The operator needs up to 21 s to notice them and stop the trial, which begins
-        // after 4 s.
+        // A healthy pod also fails if the database has no connection left. The operator needs up to
+        // 21 s to notice that and cancel the pod's trial. A trial begins 4 s after the first
+        // failures, so a minimum of 18 s (4 + 18 > 21) keeps it from removing the pod too early.
         return std::string("    setenv OUTLIERS remove\n    set-var proc.sample_at int(0)\n") +
                (model.hasDatabase ? "    setenv SHORTEST_TRIAL_MS 18000\n" : "") +
                (model.algorithm == api::Algorithm::LeastConnections

@@ -1,19 +1,20 @@
-// The list of new and terminating web pods that the operator gives each load balancer. It
-// supplements DNS, whose responses many clusters cache for 5 to 30 seconds.
+// Tells each load balancer about new and terminating web pods sooner than DNS, which many clusters
+// cache for 5 to 30 seconds. The operator lists the pods in an annotation of the balancer's pod.
+// The kubelet writes the annotation to a file within a second, and a Lua script in HAProxy reads
+// these lines (POOL is a poolName(), and TIME is a Unix time):
 //
-// Each line has a pod's pool, address and port, and either the Unix time since which the pod is
-// ready or, with a minus sign, the time at which it will be gone. The kubelet writes the annotation
-// to a file within a second, and a Lua script reads it. A new pod gets a temporary server until DNS
-// lists it, and a terminating pod gets no new requests. DNS stays authoritative: entries expire, so
-// nothing depends on the operator, and an HAProxy without Lua follows DNS alone.
+//   POOL ADDRESS PORT TIME     a pod ready since TIME: a temporary HAProxy server until DNS has it
+//   POOL ADDRESS PORT -TIME    a terminating pod that is gone at TIME: gets no new requests
+//   started ADDRESS:PORT TIME  the pod's container started at TIME
 //
-// A line "started ADDRESS:PORT TIME" lets outlier detection tell a restarted container, which has
-// to warm up again, from a pod that was only unready.
+// With `started`, outliers.lua can tell a restarted container, which has to warm up again, from a
+// pod that was only unready. The entries expire and DNS takes over, so the balancers also work
+// without the operator. An HAProxy without Lua uses only DNS, and can be left without pods if a
+// rollout replaces them faster than DNS updates.
 //
-// The move from the temporary server to the one from DNS has two costs. With SourceIPHash, clients
-// move twice, because a server's number decides its place on the ring (`hash-key` needs 3.0). With
-// a bulkhead, the pod can briefly get twice its limit. Waiting for DNS instead would leave a
-// rollout without pods wherever DNS is slower than the rollout.
+// Replacing a temporary server by the one from DNS has two costs. With SourceIPHash, clients change
+// pods twice, because the hash uses the server's number (`hash-key` would avoid that, but needs
+// HAProxy 3.0). And the pod can briefly get twice the requests that `resilience.bulkhead` allows.
 #pragma once
 
 #include <cstdint>
@@ -37,7 +38,7 @@ std::string podsText(const Observed& observed);
 // Returns the configuration of a pool's temporary servers, for pods that DNS does not list yet.
 std::string newcomerServers(const std::string& pool, int64_t slots);
 
-// Returns the script that reads the list. It is in Lua 5.3, which HAProxy 2.6 and later can load.
+// Returns the Lua 5.3 script that reads kPodsFile. HAProxy 2.6 and later can load it.
 std::string podsScript();
 
 }  // namespace plan

@@ -26,8 +26,9 @@ std::optional<Forwarding> forwardingOf(const api::ScalableApp& app) {
 }
 
 base::Json regionKeyVariables(const api::ScalableApp& app) {
-    // The key is derived from the `rewind` password, which is the same in both regions and is not
-    // rotated. As for the database's members, the Secret from `region secret` takes precedence.
+    // Requests that are forwarded to the other region are signed with a key that derives from a
+    // seed: the password of the database user `rewind`, which both regions share and never rotate.
+    // The seed is SHARED_SEED if the other region's Secret was copied here, and otherwise OWN_SEED.
     const auto variable = [](const char* name, const std::string& secret) {
         const base::Json key{{"name", secret}, {"key", "rewind"}, {"optional", true}};
         return base::Json{{"name", name}, {"valueFrom", {{"secretKeyRef", key}}}};

@@ -19,22 +19,23 @@ struct Forwarding {
     std::string members;
     bool all = false;  // whether read-only requests are forwarded too
     bool canary = false;
-    // Whether read-only requests may write to Redis or the queue. They are then forwarded while the
-    // other region accepts writes.
+    // Whether a GET may store a session in Redis or a job in the queue, although it looks
+    // read-only. If so, read-only requests are forwarded too while the other region accepts writes.
     bool readsCanWrite = false;
-    bool awaitsFlush = false;  // whether a takeover by this region waits for Redis to be flushed
+    // Whether, after this region becomes the primary, requests wait until Redis has been emptied.
+    bool awaitsFlush = false;
 };
 
 // Returns the forwarding settings. Returns nothing without a second region, or while the running
 // database members do not know that region yet.
 std::optional<Forwarding> forwardingOf(const api::ScalableApp& app);
 
-// Returns rules for the public frontend, which ends with kForwardingRoute. Place them before the
-// circuit breaker, which must not count the other region's responses. With `knowsVisitor`, the
-// client's verified address and scheme are forwarded too.
+// Returns the rules that mark requests for forwarding. Put them in the public frontend before the
+// circuit breaker, which must not count the other region's responses. End that frontend with
+// kForwardingRoute. `knowsVisitor` also forwards the client's verified address and scheme.
 std::string forwardingRules(const Forwarding& forwarding, bool knowsVisitor);
 
-// Returns the variables from which start.sh derives the key that both regions have.
+// Returns the environment variables from which start.sh derives the two regions' shared secret key.
 base::Json regionKeyVariables(const api::ScalableApp& app);
 
 inline constexpr const char* kForwardingRoute =

@@ -7,7 +7,7 @@
 namespace plan {
 namespace {
 
-// HAProxy log formats for the members of a log line's JSON object.
+// HAProxy log formats for the JSON fields of a log line.
 constexpr const char* kLoggedIdentity =
     R"x("time":"%[date,utime(%Y-%m-%dT%H:%M:%SZ)]","requestId":"%[var(txn.id)]")x";
 constexpr const char* kLoggedRequest =
@@ -15,8 +15,8 @@ constexpr const char* kLoggedRequest =
     R"("status":%ST,"bytes":%B,"milliseconds":%Ta)";
 constexpr const char* kLoggedPod =
     R"("pod":"%si","queueMilliseconds":%Tw,"podMilliseconds":%Tr,"end":"%ts")";
-// The members from `txn.trace`. The numbers default to -1, because a malformed request passes no
-// rule and has no trace.
+// The log format for the pod's address and timings, from the variable `txn.trace`
+// ("POD|QUEUE_MS|POD_MS|END"). It is unset for a malformed request, so the numbers default to -1.
 constexpr const char* kLoggedTrace =
     R"x("pod":"%[var(txn.trace),field(1,|),json(utf8s)]",)x"
     R"x("queueMilliseconds":%[str(),concat(,txn.trace,|-1),field(2,|),add(0)],)x"

@@ -1,8 +1,8 @@
-// The request log of `monitoring.requestLogs`. Each function returns an empty string without it.
+// HAProxy rules for the request log. Each function returns "" if `monitoring.requestLogs` is off.
 //
-// A request that passes an internal hop (retry.h, canary.h) reaches its pod in another HAProxy
-// stream than the logged one. That stream reports the pod, the timers and the end state in a
-// response header.
+// The public frontend writes the log. For retries and canaries (retry.h, canary.h), it forwards a
+// request to an inner frontend, and cannot see which pod served it. The inner frontend therefore
+// reports the pod, the timings and the termination state in a response header.
 #pragma once
 
 #include <string>
@@ -15,7 +15,7 @@ namespace plan {
 std::string requestLogRules(const HaproxyModel& model);
 // Returns rules for a backend with pods.
 std::string podTraceRules(const HaproxyModel& model);
-// Returns rules for the inner frontend of the retry hop.
+// Returns rules for the inner frontend that handles retries (retry.h).
 std::string attemptLogRules(const HaproxyModel& model);
 
 }  // namespace plan

@@ -14,8 +14,9 @@ std::string slowResponseGlobals(const HaproxyModel& model) {
 }
 
 std::string slowResponseRules(const HaproxyModel& model) {
-    // The result of the admission rules is reused, because searching the headers for a stream again
-    // would cost each request 2 % more CPU time.
+    // The rules of admission.h have already searched the request's headers for a WebSocket or an
+    // event stream. `noStream` reuses their result, because a second search would cost 2 % more
+    // CPU.
     const auto noStream = admittedAsNoStream(model);
     return filled(withoutComments(kLoadbalancerHaproxySlowCfg),
                   {{"milliseconds", std::to_string(model.slowMilliseconds)},

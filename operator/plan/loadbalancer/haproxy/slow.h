@@ -1,4 +1,4 @@
-// The HAProxy rules that count the responses which start late. `GET /usage` reports the counts.
+// The HAProxy rules that count responses whose headers come late. `GET /usage` reports the counts.
 #pragma once
 
 #include <string>
@@ -9,8 +9,8 @@ namespace plan {
 
 std::string slowResponseGlobals(const HaproxyModel& model);
 
-// Returns rules for the public frontend. Place them after the rules that divert requests from the
-// web pods.
+// Returns rules for the public frontend. Place them after the rules that send requests elsewhere,
+// such as to the bucket, so that only requests for the web pods are counted.
 std::string slowResponseRules(const HaproxyModel& model);
 
 }  // namespace plan

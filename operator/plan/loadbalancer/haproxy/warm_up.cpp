@@ -5,8 +5,8 @@
 namespace plan {
 namespace {
 
-// Returns whether cold pods get a lower weight. With SourceIPHash they do not, because each change
-// of a weight would move clients between pods.
+// Returns whether pods get a lower weight while they warm up. With SourceIPHash they do not,
+// because each change of a weight would move clients between pods.
 bool weighsColdPods(const HaproxyModel& model) {
     return model.warmUp && model.algorithm != api::Algorithm::SourceIPHash;
 }
@@ -17,7 +17,7 @@ std::optional<HaproxyWarmUp> warmUpOf(const api::ScalableApp& app) {
     if (!app.web.warmUpSeconds) {
         return std::nullopt;
     }
-    // A bulkhead is advised to have twice a pod's threads.
+    // The docs advise a `maxConcurrentRequests` of twice a pod's threads, so halve it.
     const auto& bulkhead = app.resilience.bulkhead;
     const int64_t threads = bulkhead ? (bulkhead->maxConcurrentRequests + 1) / 2 : 0;
     const auto& scaling = app.web.autoscaling;

@@ -1,4 +1,4 @@
-// The settings of warm_up.lua, which keeps visitors on warm pods while those pods have capacity.
+// The settings of warm_up.lua, which sends new pods few requests while older pods have capacity.
 #pragma once
 
 #include <optional>

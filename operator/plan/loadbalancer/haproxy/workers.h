@@ -12,8 +12,8 @@ namespace plan {
 // Returns rules for the public frontend, before those for web pods. The first matching route wins.
 std::string workerRequestRules(const std::vector<HaproxyRoute>& routes);
 
-// The rule that refunds a worker request's retry tokens, because the retry budget is only for the
-// web tier. Place it after the budget's rules.
+// The retry budget is only for the web tier, but its rules charge every retry. This rule refunds
+// the retries of a request to a worker. Place it after the budget's rules.
 inline constexpr const char* kWorkerBudgetRule =
     "    http-after-response set-var(proc.tokens) var(proc.tokens),add(txn.spent) if "
     "{ var(txn.worker) -m found } { var(txn.spent) -m found }\n";
