@@ -36,7 +36,7 @@ foreach(folder operator/base operator/kube operator/runtime operator/api operato
   target_link_libraries(kubectl-scalableapp PRIVATE sa_${layer})
 endforeach()
 # The faults judge the probe's samples with these.
-foreach(name histogram ramp samples)
+foreach(name histogram ramp results samples)
   target_sources(kubectl-scalableapp PRIVATE ${root}/chaos/probe/${name}.cpp)
 endforeach()
 # The tiers use the same local names, so each folder is a unit of its own.
