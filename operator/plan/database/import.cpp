@@ -70,36 +70,48 @@ api::ImportStatus statusOf(const contract::ImportTag& tag) {
             .request = base::oneLine(tag.request)};
 }
 
-// Returns the reason and the message of the condition DatabaseImported.
-std::pair<std::string, std::string> progressOf(const ScalableApp& app,
-                                               const api::ImportStatus& status) {
+// Returns the condition DatabaseImported.
+ExtraCondition conditionOfImport(const ScalableApp& app, const api::ImportStatus& status) {
     const auto number = [](std::optional<int64_t> value) {
         return std::max<int64_t>(value.value_or(0), 0);
     };
     switch (status.step.value_or(ImportStep::CuttingOver)) {
         case ImportStep::Checking:
-            return {"CheckingSource", "checking the source"};
+            return {.type = kImportCondition,
+                    .reason = "CheckingSource",
+                    .message = "checking the source"};
         case ImportStep::Copying:
-            return {"Copying", std::format("{} of {} tables are copied",
+            return {.type = kImportCondition,
+                    .reason = "Copying",
+                    .message = std::format("{} of {} tables are copied",
                                            number(status.copiedTables), number(status.tables))};
         case ImportStep::Following:
-            return {"Following",
-                    std::format("{} MiB behind the source; to switch: kubectl scalableapp import "
-                                "cutover {} -n {}",
-                                status.lagMiB > 0 ? std::format("at least {}", *status.lagMiB)
-                                                  : "less than 1",
-                                app.name, app.namespace_)};
-        case ImportStep::Cancelled:
             return {
-                "Cancelled",
-                "the application still uses the source: replace `database.import` with `external`"};
+                .type = kImportCondition,
+                .reason = "Following",
+                .message = std::format(
+                    "{} MiB behind the source; to switch: kubectl scalableapp import "
+                    "cutover {} -n {}",
+                    status.lagMiB > 0 ? std::format("at least {}", *status.lagMiB) : "less than 1",
+                    app.name, app.namespace_)};
+        case ImportStep::Cancelled:
+            return {.type = kImportCondition,
+                    .reason = "Cancelled",
+                    .message =
+                        "the application still uses the source: replace `database.import` with "
+                        "`external`"};
         case ImportStep::Done:
-            return {"Imported",
-                    "the application uses this database, and `database.import` can be removed"};
+            return {.type = kImportCondition,
+                    .value = true,
+                    .reason = "Imported",
+                    .message =
+                        "the application uses this database, and `database.import` can be removed"};
         case ImportStep::CuttingOver:
             break;
     }
-    return {"CuttingOver", "the source accepts no connections"};
+    return {.type = kImportCondition,
+            .reason = "CuttingOver",
+            .message = "the source accepts no connections"};
 }
 
 }  // namespace
@@ -210,9 +222,7 @@ void reportImport(const Cluster& db, const DatabaseCluster& cluster, TierState& 
                                        : api::ImportStatus{.step = ImportStep::Checking};
     out.summary.database.edit().import = status;
     const bool done = status.step == ImportStep::Done;
-    const auto [reason, message] = progressOf(db.app, status);
-    ExtraCondition condition{
-        .type = kImportCondition, .value = done, .reason = reason, .message = message};
+    auto condition = conditionOfImport(db.app, status);
     if (tag != nullptr && !tag->estimate.empty()) {
         condition.message += "; " + lineOf(tag->estimate, kLongestImportMessage);
     }
