@@ -327,11 +327,12 @@ def an_edit_by_hand_is_named_and_not_promised_to_go(shop: Shop) -> None:
     shop.deploy()
     job = {"name": "purge", "schedule": "@daily", "args": ["purge"]}
     shop.cluster.api.call("PATCH", "scalableapps", shop.namespace, "shop", {"spec": {"jobs": [job]}})
+    shop.cluster.api.call("PATCH", "configmaps", shop.namespace, "settings", {"data": {"BY_HAND": "yes"}})
     shop.await_status('"jobs"')
     del shop.settings["MAIL_HOST"]
     said = shop.deploy("--image", "shop:2")
     assert "keeps settings that the file does not have: jobs.purge" in said and "remove CronJob" not in said
-    assert "removes MAIL_HOST" in said
+    assert "change ConfigMap settings: keeps BY_HAND, which is not in the file; removes MAIL_HOST" in said
 
 
 def another_tool_has_changed_a_secret(shop: Shop) -> None:
